@@ -25,6 +25,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   resource: ResourceDefinition & { spec: z.ZodType<Spec> };
   /** The kinds of object it makes; the watcher follows them by Quorate's labels. */
   owned: ResourceType[];
+  /** The kinds of other engines whose resources its steps create. */
+  creates?: ResourceDefinition[];
   /**
    * Other custom resources that say what is to be done with a cluster, e.g. back it up. Each change of one wakes the pass of
    * its cluster, which looks for them in `observe`. What takes hours is begun by a short step, and later passes ask about it.
@@ -71,6 +73,8 @@ export interface Look<Facts = unknown> {
   answers(facts: Facts): Record<string, { address: string; answer: unknown }> | undefined;
   /** What the member there says now, as it stands in facts. It may reject where there is no answer. */
   ask(address: string, signal: AbortSignal): Promise<unknown>;
+  /** Whether these facts are of something that people edit and that no event tells of, e.g. a Secret. Then passes read it again. */
+  isUnwatched?(facts: Facts): boolean;
 }
 
 /** The members that count for serving: with fewer than `needed` of them the application does not serve. */

@@ -32,4 +32,7 @@ export const lookAt = <Said>({ port, ask, isWell }: Looking<Said>): Look<Facts<S
     return answers.length === pods.value.length ? Object.fromEntries(answers) : undefined;
   },
   ask,
+  isUnwatched: ({ users, password }) =>
+    (users?.ok === true && Object.keys(users.value).length > 0) ||
+    (password?.ok === true && password.value?.isGiven === true),
 });

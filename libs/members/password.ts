@@ -26,7 +26,9 @@ export interface PasswordFact {
   keptFor?: string[];
   /** Members take a second one as well: the one to come, or the one of before. */
   other: 'next' | 'previous' | null;
-  /** The Secret that the spec names has another one. */
+  /** The spec names a Secret that has it. */
+  isGiven?: true;
+  /** That Secret has another one. */
   isOutdated: boolean;
 }
 
@@ -88,6 +90,7 @@ export async function readPassword(
         keptFor: owners.filter(({ controller: isResource }) => !isResource).map(({ uid }) => uid),
       }),
       other: next !== undefined ? 'next' : previous !== undefined ? 'previous' : null,
+      ...(asked?.secret !== undefined && { isGiven: true }),
       isOutdated: wanted !== undefined && wanted !== password,
     };
     return {

@@ -50,6 +50,16 @@ describe('looks', () => {
     assert.deepEqual([...new Set(state.counted)], ['test same']);
   });
 
+  test('give way to a pass within a minute where something is read that no event tells of', async () => {
+    const reading = {
+      ...engine,
+      look: { ...(engine.look as NonNullable<typeof engine.look>), isUnwatched: () => true },
+    };
+    let ending: Awaited<ReturnType<typeof later>> = looks.after(reading, pass({ members: calm }));
+    while (ending !== undefined && !('changed' in ending)) ending = await later(ending);
+    assert.equal(state.nowMs, 45_000);
+  });
+
   test('name what has changed, for a pass', async () => {
     says.set('at b', 'leads');
     assert.deepEqual(await later(resting()), { changed: ['b'] });

@@ -24,6 +24,9 @@ const byline = ({ name, version: engineVersion }: Engine): string => `${version}
 /** However seldom a plan wants to be made again, members are looked at this often, in milliseconds. */
 const longestMs = 10_000;
 
+/** So often a cluster at rest gets a pass that goes by something unwatched, in milliseconds: as often as a pod hears of its Secrets. */
+const unwatchedMs = 60_000;
+
 /** Looks at clusters at rest, which take the place of passes and cost no request to the Kubernetes API. */
 export interface Looks {
   /**
@@ -64,8 +67,9 @@ export function createLooks(options: {
       if (requeueAfterMs === Number.POSITIVE_INFINITY) return {};
       const sight = sightOf(engine, decision);
       if (sight === undefined) return { requeueAfterMs };
+      const restMs = engine.look?.isUnwatched?.(decision.facts) ? Math.min(periodMs, unwatchedMs) : periodMs;
       // Clusters that were all woken at once drift apart by this.
-      const passAtMs = Math.min(dueAtMs, now() + periodMs * (0.75 + random() / 4));
+      const passAtMs = Math.min(dueAtMs, now() + restMs * (0.75 + random() / 4));
       return endingOf({ by: byline(engine), sight, everyMs: Math.min(requeueAfterMs, longestMs), passAtMs });
     },
   };
