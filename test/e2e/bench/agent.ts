@@ -42,6 +42,22 @@ export function agentNode(kubectl: Kubectl): Node {
       const commands = `set -- $pids; rm -rf /proc/$1/root${folder}/*`;
       await onNode(nodeNameOf(pod), [pod], commands);
     },
+    async cutOff(pod) {
+      const firewall = async (change: '-I' | '-D') => {
+        const rules = [
+          '*filter',
+          `${change} INPUT ! -i lo -j DROP`,
+          `${change} OUTPUT ! -o lo -j DROP`,
+          'COMMIT',
+        ];
+        const restore = 'nsenter --target 1 --mount --net=/proc/$pid/ns/net iptables-restore --noflush';
+        // The node's own program, in the network of the pod. Any of its processes may just have ended.
+        const commands = `for pid in $pids; do echo '${rules.join('\n')}' | ${restore} && exit; done; exit 1`;
+        await onNode(nodeNameOf(pod), [pod], commands);
+      };
+      await firewall('-I');
+      return () => firewall('-D');
+    },
   };
 }
 

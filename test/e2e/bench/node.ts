@@ -8,6 +8,8 @@ export interface Node {
   signal(pods: readonly KubeObject[], signal: NodeJS.Signals): Promise<number>;
   /** Removes everything below a folder, as the pod's first container sees it. It need not be able to run. */
   empty(pod: KubeObject, folder: string): Promise<void>;
+  /** Drops all packets to and from the pod, until what it answers is called. The node needs `iptables`; the sandbox cannot. */
+  cutOff(pod: KubeObject): Promise<() => Promise<void>>;
 }
 
 /** The id of the pod's first container, e.g. `containerd://0123`; throws where it has none. */
@@ -27,6 +29,7 @@ export const sandboxNode: Node = {
     const root = join(`/proc/${processOf(pod)}/root`, folder);
     for (const entry of await readdir(root)) await rm(join(root, entry), { recursive: true });
   },
+  cutOff: () => Promise.reject(new Error('pods of the sandbox have no network of their own')),
 };
 
 /** Whether there was such a process: one that has just ended is still named by the status of its pod. */
