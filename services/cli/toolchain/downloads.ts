@@ -42,6 +42,21 @@ export function foldersOf(image: string, downloads: Downloads, version: string):
   );
 }
 
+/** How much there is to download, in bytes; `undefined` where a server does not say. The download itself tells of any failure. */
+export async function downloadBytes(downloads: Downloads, version: string): Promise<number | undefined> {
+  const sizes = linesOf(downloads, version).map(async (line) => {
+    const [, address = ''] = line.split('  ');
+    const asked = {
+      method: 'HEAD',
+      headers: { 'accept-encoding': 'identity' },
+      signal: AbortSignal.timeout(20_000),
+    };
+    const response = await fetch(address, asked).catch(() => undefined);
+    return Number((response?.ok && response.headers.get('content-length')) || Number.NaN);
+  });
+  return (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0) || undefined;
+}
+
 export async function download(image: string, downloads: Downloads, version: string): Promise<void> {
   const folder = folderOf(image, downloads, version);
   if (existsSync(folder)) return;

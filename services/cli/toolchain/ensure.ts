@@ -1,6 +1,6 @@
 import type { Servers } from '../../../libs/engine/servers.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
-import { download, folderOf, isDownloaded } from './downloads.ts';
+import { download, downloadBytes, folderOf, isDownloaded } from './downloads.ts';
 import { findPrograms } from './find.ts';
 import { installedVersion } from './images.ts';
 import { findPrivilege, hasApt, installPackages } from './install.ts';
@@ -20,7 +20,9 @@ export async function ensurePrograms(
     const version = Object.keys(downloads?.lists ?? {}).at(-1);
     if (!downloads || version === undefined || isDownloaded(image, downloads, version)) continue;
     if (!install) throw new QuorateError('PROGRAM_MISSING', `${image} ${version}`, { missing: [image] });
-    say(`Downloading ${image} ${version} to ${folderOf(image, downloads, version)}`);
+    const bytes = await downloadBytes(downloads, version);
+    const size = bytes === undefined ? '' : ` (${Math.ceil(bytes / 1e6)} MB)`;
+    say(`Downloading ${image} ${version}${size} to ${folderOf(image, downloads, version)}`);
     await download(image, downloads, version);
   }
   return paths;
