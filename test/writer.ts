@@ -22,6 +22,8 @@ export interface Writer {
   acknowledged(): number;
   /** The longest time without an acknowledged write, the present one included; in milliseconds. */
   longestPauseMs(): number;
+  /** The longest of those that have ended. From then on, only later ones count. */
+  takePauseMs(): number;
   /** Ends the writing; waits for the write in flight. */
   stop(): Promise<void>;
   /**
@@ -128,6 +130,11 @@ export function startWriter(options: {
     longestPauseMs() {
       notePause();
       return longestPauseMs;
+    },
+    takePauseMs() {
+      const pauseMs = longestPauseMs;
+      longestPauseMs = 0;
+      return pauseMs;
     },
     async stop() {
       notePause();

@@ -48,8 +48,7 @@ const template = (name: string, rules: Rule[]): string =>
 
 export function rightsTemplates(engines: readonly Engine[]): string {
   const kinds = engines.map(({ resource }) => resource);
-  const copied = engines.filter(({ copying }) => copying !== undefined).map(({ resource }) => resource);
-  const made = [...copied, backupResource, restoreResource];
+  const made = [...engines.flatMap(({ creates = [] }) => creates), backupResource, restoreResource];
   const owned: ResourceType[] = engines.flatMap((engine) => engine.owned);
   const definitions = definitionsOf(engines);
   const related = definitions.filter((each) => !kinds.some((kind) => kind === each));
@@ -90,6 +89,10 @@ export function rightsTemplates(engines: readonly Engine[]): string {
       {
         ...{ apiGroup: '', resources: ['secrets'], verbs: ['create', 'get', 'patch'] },
         why: 'For the passwords of clusters, and to tell applications how to connect. Their names are not known before, and none is listed or watched.',
+      },
+      {
+        ...{ apiGroup: '', resources: ['configmaps'], verbs: ['get'] },
+        why: 'For settings that a cluster keeps in a ConfigMap, to bring a change to its members.',
       },
       {
         ...{ apiGroup: 'cert-manager.io', resources: ['certificates'] },

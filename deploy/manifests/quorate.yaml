@@ -3273,6 +3273,434 @@ spec:
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
 ---
+# Source: quorate/templates/crds/mysqlbackups.mysql.oracle.com.yaml
+# Generated from the engine's schemas by "npm run generate".
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: mysqlbackups.mysql.oracle.com
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/managed-by: quorate
+spec:
+  group: mysql.oracle.com
+  scope: Namespaced
+  names:
+    kind: Backup
+    listKind: BackupList
+    plural: mysqlbackups
+    singular: mysqlbackup
+    shortNames: []
+    categories:
+      - quorate
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          description: A backup of some databases of a MySQL cluster. It is made once, when the resource is created.
+          type: object
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+              description: The group and version of the API that this object is written in.
+            kind:
+              type: string
+              description: The kind of this object.
+            metadata:
+              type: object
+            spec:
+              type: object
+              properties:
+                cluster:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      minLength: 1
+                      description: Its name.
+                  required:
+                    - name
+                  description: The Cluster, in the same namespace.
+                executor:
+                  type: object
+                  properties:
+                    mysqldump:
+                      type: object
+                      properties:
+                        databases:
+                          minItems: 1
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                type: string
+                                minLength: 1
+                                description: Its name.
+                            required:
+                              - name
+                          description: The databases that are kept.
+                      required:
+                        - databases
+                      description: The one program that there is for it.
+                  required:
+                    - mysqldump
+                  description: What is kept.
+                storageProvider:
+                  type: object
+                  properties:
+                    s3:
+                      type: object
+                      properties:
+                        region:
+                          description: The region of the bucket; us-east-1 if absent.
+                          type: string
+                        endpoint:
+                          description: The host name or the URL of the store, where it is not Amazon's.
+                          type: string
+                        bucket:
+                          type: string
+                          minLength: 3
+                          description: The name of the bucket.
+                        forcePathStyle:
+                          description: Whether the bucket is named in the path and not in the host name.
+                          type: boolean
+                        credentialsSecret:
+                          description: The Secret with accessKey and secretKey. Without it, the surroundings let us in.
+                          type: object
+                          properties:
+                            name:
+                              type: string
+                              minLength: 1
+                              description: Its name.
+                          required:
+                            - name
+                      required:
+                        - bucket
+                      description: Amazon S3, or a store that speaks as it does.
+                  required:
+                    - s3
+                  description: Where it is kept.
+                scheduledMember:
+                  description: The archived operator wrote it when it began. Quorate leaves alone what has it.
+                  type: string
+              required:
+                - cluster
+                - executor
+                - storageProvider
+            status:
+              type: object
+              properties:
+                conditions:
+                  description: What holds at present, one entry a type.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type:
+                        type: string
+                        description: Scheduled, Running, Complete (it was kept, and read back) or Failed.
+                      status:
+                        type: string
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        description: Whether the condition holds.
+                      reason:
+                        description: The situation in one word.
+                        type: string
+                      message:
+                        description: The situation in one sentence.
+                        type: string
+                      lastTransitionTime:
+                        description: Since when the status is what it is.
+                        type: string
+                      lastUpdateTime:
+                        description: When anything of this condition changed last.
+                        type: string
+                      observedGeneration:
+                        description: The generation of the resource that this was seen for.
+                        type: integer
+                        format: int64
+                    required:
+                      - type
+                      - status
+                blocked:
+                  description: Why Quorate does not go on; absent while it does.
+                  type: object
+                  properties:
+                    rule:
+                      type: string
+                      description: The rule that stands in the way.
+                    evidence:
+                      type: string
+                      description: What was seen.
+                    action:
+                      type: string
+                      description: What a person can do.
+                    loss:
+                      description: "What is lost for good, where the cluster can go on without it: as the annotation
+                        quorate.io/accept-loss names it to accept that."
+                      type: string
+                    since:
+                      type: string
+                      description: Since when it is blocked for this reason.
+                  required:
+                    - rule
+                    - evidence
+                    - action
+                    - since
+                observedGeneration:
+                  description: The generation of the resource that this status is about.
+                  type: integer
+                  format: int64
+                outcome:
+                  description: What has come of it.
+                  type: object
+                  properties:
+                    location:
+                      description: The name of its file in the bucket.
+                      type: string
+                timeStarted:
+                  description: When it began.
+                  type: string
+                timeCompleted:
+                  description: When it was complete.
+                  type: string
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: Cluster
+          type: string
+          jsonPath: .spec.cluster.name
+          description: Whose data it is.
+        - name: Location
+          type: string
+          jsonPath: .status.outcome.location
+          description: The name of its file, once it is complete.
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+          description: Since when it exists.
+---
+# Source: quorate/templates/crds/mysqlbackupschedules.mysql.oracle.com.yaml
+# Generated from the engine's schemas by "npm run generate".
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: mysqlbackupschedules.mysql.oracle.com
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/managed-by: quorate
+spec:
+  group: mysql.oracle.com
+  scope: Namespaced
+  names:
+    kind: BackupSchedule
+    listKind: BackupScheduleList
+    plural: mysqlbackupschedules
+    singular: mysqlbackupschedule
+    shortNames: []
+    categories:
+      - quorate
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          description: Creates backups of some databases of a MySQL cluster by a schedule.
+          type: object
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+              description: The group and version of the API that this object is written in.
+            kind:
+              type: string
+              description: The kind of this object.
+            metadata:
+              type: object
+            spec:
+              type: object
+              properties:
+                schedule:
+                  type: string
+                  description: When backups are made, as cron writes it, in UTC.
+                backupTemplate:
+                  type: object
+                  properties:
+                    cluster:
+                      type: object
+                      properties:
+                        name:
+                          type: string
+                          minLength: 1
+                          description: Its name.
+                      required:
+                        - name
+                      description: The Cluster, in the same namespace.
+                    executor:
+                      type: object
+                      properties:
+                        mysqldump:
+                          type: object
+                          properties:
+                            databases:
+                              minItems: 1
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  name:
+                                    type: string
+                                    minLength: 1
+                                    description: Its name.
+                                required:
+                                  - name
+                              description: The databases that are kept.
+                          required:
+                            - databases
+                          description: The one program that there is for it.
+                      required:
+                        - mysqldump
+                      description: What is kept.
+                    storageProvider:
+                      type: object
+                      properties:
+                        s3:
+                          type: object
+                          properties:
+                            region:
+                              description: The region of the bucket; us-east-1 if absent.
+                              type: string
+                            endpoint:
+                              description: The host name or the URL of the store, where it is not Amazon's.
+                              type: string
+                            bucket:
+                              type: string
+                              minLength: 3
+                              description: The name of the bucket.
+                            forcePathStyle:
+                              description: Whether the bucket is named in the path and not in the host name.
+                              type: boolean
+                            credentialsSecret:
+                              description: The Secret with accessKey and secretKey. Without it, the surroundings let us in.
+                              type: object
+                              properties:
+                                name:
+                                  type: string
+                                  minLength: 1
+                                  description: Its name.
+                              required:
+                                - name
+                          required:
+                            - bucket
+                          description: Amazon S3, or a store that speaks as it does.
+                      required:
+                        - s3
+                      description: Where it is kept.
+                    scheduledMember:
+                      description: The archived operator wrote it when it began. Quorate leaves alone what has it.
+                      type: string
+                  required:
+                    - cluster
+                    - executor
+                    - storageProvider
+                  description: The spec of each Backup.
+              required:
+                - schedule
+                - backupTemplate
+            status:
+              type: object
+              properties:
+                conditions:
+                  description: What holds at present, one entry a type.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type:
+                        type: string
+                        description: "BackedUp: how the last Backup has ended."
+                      status:
+                        type: string
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        description: Whether the condition holds.
+                      reason:
+                        description: The situation in one word.
+                        type: string
+                      message:
+                        description: The situation in one sentence.
+                        type: string
+                      lastTransitionTime:
+                        description: Since when the status is what it is.
+                        type: string
+                      lastUpdateTime:
+                        description: When anything of this condition changed last.
+                        type: string
+                      observedGeneration:
+                        description: The generation of the resource that this was seen for.
+                        type: integer
+                        format: int64
+                    required:
+                      - type
+                      - status
+                blocked:
+                  description: Why Quorate does not go on; absent while it does.
+                  type: object
+                  properties:
+                    rule:
+                      type: string
+                      description: The rule that stands in the way.
+                    evidence:
+                      type: string
+                      description: What was seen.
+                    action:
+                      type: string
+                      description: What a person can do.
+                    loss:
+                      description: "What is lost for good, where the cluster can go on without it: as the annotation
+                        quorate.io/accept-loss names it to accept that."
+                      type: string
+                    since:
+                      type: string
+                      description: Since when it is blocked for this reason.
+                  required:
+                    - rule
+                    - evidence
+                    - action
+                    - since
+                observedGeneration:
+                  description: The generation of the resource that this status is about.
+                  type: integer
+                  format: int64
+                lastBackup:
+                  description: When the last Backup was due that it has created.
+                  type: string
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: Schedule
+          type: string
+          jsonPath: .spec.schedule
+          description: When backups are made.
+        - name: Last
+          type: date
+          jsonPath: .status.lastBackup
+          description: When the last one was due.
+---
 # Source: quorate/templates/crds/mysqlclusters.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
 apiVersion: apiextensions.k8s.io/v1
@@ -3349,15 +3777,12 @@ spec:
                   maximum: 4294967286
                   format: int64
                 multiMaster:
-                  description: Only false.
+                  description: Whether every member takes writes. Of two that change the same row at once, one is rolled back.
                   type: boolean
-                  enum:
-                    - false
                 hostNetwork:
-                  description: Only false.
+                  description: Whether members have the network of their nodes. Then each needs a node of its own, with port
+                    3306.
                   type: boolean
-                  enum:
-                    - false
                 nodeSelector:
                   description: Only nodes with these labels run members.
                   type: object
@@ -3415,16 +3840,18 @@ spec:
                     name:
                       type: string
                       minLength: 1
+                      description: Its name.
                   required:
                     - name
                 config:
-                  description: The ConfigMap that has settings of MySQL, as "my.cnf". Members read it when they start. Give
-                    another name to bring them other settings.
+                  description: The ConfigMap that has settings of MySQL, as "my.cnf". A change of it reaches members while they
+                    run, or by restarts if MySQL needs them. Another name restarts them.
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
+                      description: Its name.
                   required:
                     - name
                 sslSecret:
@@ -3434,6 +3861,7 @@ spec:
                     name:
                       type: string
                       minLength: 1
+                      description: Its name.
                   required:
                     - name
                 resources:
@@ -3843,6 +4271,164 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+---
+# Source: quorate/templates/crds/mysqlrestores.mysql.oracle.com.yaml
+# Generated from the engine's schemas by "npm run generate".
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: mysqlrestores.mysql.oracle.com
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/managed-by: quorate
+spec:
+  group: mysql.oracle.com
+  scope: Namespaced
+  names:
+    kind: Restore
+    listKind: RestoreList
+    plural: mysqlrestores
+    singular: mysqlrestore
+    shortNames: []
+    categories:
+      - quorate
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          description: Loads the databases of a Backup into a MySQL cluster that runs.
+          type: object
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+              description: The group and version of the API that this object is written in.
+            kind:
+              type: string
+              description: The kind of this object.
+            metadata:
+              type: object
+            spec:
+              type: object
+              properties:
+                cluster:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      minLength: 1
+                      description: Its name.
+                  required:
+                    - name
+                  description: The Cluster that gets the data, in the same namespace.
+                backup:
+                  type: object
+                  properties:
+                    name:
+                      type: string
+                      minLength: 1
+                      description: Its name.
+                  required:
+                    - name
+                  description: The Backup, in the same namespace. It may be of another cluster.
+                scheduledMember:
+                  description: The archived operator wrote it when it began. Quorate leaves alone what has it.
+                  type: string
+              required:
+                - cluster
+                - backup
+            status:
+              type: object
+              properties:
+                conditions:
+                  description: What holds at present, one entry a type.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type:
+                        type: string
+                        description: Scheduled, Running, Complete (the cluster has the data) or Failed.
+                      status:
+                        type: string
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        description: Whether the condition holds.
+                      reason:
+                        description: The situation in one word.
+                        type: string
+                      message:
+                        description: The situation in one sentence.
+                        type: string
+                      lastTransitionTime:
+                        description: Since when the status is what it is.
+                        type: string
+                      lastUpdateTime:
+                        description: When anything of this condition changed last.
+                        type: string
+                      observedGeneration:
+                        description: The generation of the resource that this was seen for.
+                        type: integer
+                        format: int64
+                    required:
+                      - type
+                      - status
+                blocked:
+                  description: Why Quorate does not go on; absent while it does.
+                  type: object
+                  properties:
+                    rule:
+                      type: string
+                      description: The rule that stands in the way.
+                    evidence:
+                      type: string
+                      description: What was seen.
+                    action:
+                      type: string
+                      description: What a person can do.
+                    loss:
+                      description: "What is lost for good, where the cluster can go on without it: as the annotation
+                        quorate.io/accept-loss names it to accept that."
+                      type: string
+                    since:
+                      type: string
+                      description: Since when it is blocked for this reason.
+                  required:
+                    - rule
+                    - evidence
+                    - action
+                    - since
+                observedGeneration:
+                  description: The generation of the resource that this status is about.
+                  type: integer
+                  format: int64
+                timeStarted:
+                  description: When it began.
+                  type: string
+                timeCompleted:
+                  description: When it was complete.
+                  type: string
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: Backup
+          type: string
+          jsonPath: .spec.backup.name
+          description: The backup.
+        - name: Cluster
+          type: string
+          jsonPath: .spec.cluster.name
+          description: Who gets its data.
+        - name: Completed
+          type: date
+          jsonPath: .status.timeCompleted
+          description: When the cluster had all of it.
 ---
 # Source: quorate/templates/crds/nats.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5878,7 +6464,7 @@ rules:
     resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
     verbs: [get]
   - apiGroups: [mysql.oracle.com]
-    resources: [mysqlclusters]
+    resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
     verbs: [get]
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters/status, etcdbackups/status, etcdrestores/status]
@@ -5887,7 +6473,7 @@ rules:
     resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status]
     verbs: [patch]
   - apiGroups: [mysql.oracle.com]
-    resources: [mysqlclusters/status]
+    resources: [mysqlclusters/status, mysqlbackups/status, mysqlbackupschedules/status, mysqlrestores/status]
     verbs: [patch]
   - apiGroups: [""]
     resources: [events]
@@ -5911,7 +6497,7 @@ rules:
     resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
     verbs: [list, watch]
   - apiGroups: [mysql.oracle.com]
-    resources: [mysqlclusters]
+    resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
     verbs: [list, watch]
   - apiGroups: [""]
     resources: [pods, persistentvolumeclaims, services]
@@ -5922,7 +6508,7 @@ rules:
   # To see at the start that its kinds are installed, in a version that says all it needs.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
-    resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com]
+    resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com]
     verbs: [get]
 ---
 # Source: quorate/templates/worker.yaml
@@ -5943,7 +6529,7 @@ rules:
     resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
     verbs: [get, list, patch]
   - apiGroups: [mysql.oracle.com]
-    resources: [mysqlclusters]
+    resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
     verbs: [get, list, patch]
   # Clusters that begin with a backup, and what clusters ask for by a schedule.
   - apiGroups: [etcd.database.coreos.com]
@@ -5955,7 +6541,7 @@ rules:
     verbs: [create]
   # Clusters that begin with a backup, and what clusters ask for by a schedule.
   - apiGroups: [mysql.oracle.com]
-    resources: [mysqlclusters]
+    resources: [mysqlclusters, mysqlbackups]
     verbs: [create]
   # Of backups whose files were deleted by their age, and of drills that are over.
   - apiGroups: [quorate.io]
@@ -5971,7 +6557,7 @@ rules:
     verbs: [update]
   # Where the API server checks who may block an owner's deletion, as on OpenShift.
   - apiGroups: [mysql.oracle.com]
-    resources: [mysqlclusters/finalizers]
+    resources: [mysqlclusters/finalizers, mysqlbackups/finalizers, mysqlbackupschedules/finalizers, mysqlrestores/finalizers]
     verbs: [update]
   - apiGroups: [""]
     resources: [pods, persistentvolumeclaims, services]
@@ -5987,6 +6573,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create, get, patch]
+  # For settings that a cluster keeps in a ConfigMap, to bring a change to its members.
+  - apiGroups: [""]
+    resources: [configmaps]
+    verbs: [get]
   # For clusters whose certificates an issuer of cert-manager makes.
   - apiGroups: [cert-manager.io]
     resources: [certificates]

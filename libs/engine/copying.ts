@@ -32,6 +32,12 @@ export interface Copying {
   log?: WrittenLog;
   /** Where a copy is one file that other tools write and read, too: its name, and how they tell that it is whole. */
   file?: { name: string; check(): WholeCheck };
+  /** Where some databases of a cluster can be copied by themselves, as that file, and come into a cluster that runs. */
+  databases?: {
+    copy(hosts: string[], names: string[], access: Access): Promise<Copy>;
+    /** `host` leads to the member where clients write. It may be done again where it broke off. */
+    load(host: string, file: Readable, access: Access): Promise<void>;
+  };
 }
 
 export interface WrittenLog {
@@ -60,8 +66,8 @@ export interface LogBlock extends LogPlace {
 
 /** Is told of a file block by block, and then tells whether it is as it was written. */
 export interface WholeCheck {
-  update(block: Buffer): void;
-  isWhole(): boolean;
+  update(block: Buffer): void | Promise<void>;
+  isWhole(): boolean | Promise<boolean>;
 }
 
 export interface Access {

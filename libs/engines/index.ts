@@ -2,6 +2,7 @@ import type { Engine } from '../engine/contract.ts';
 import { backupEngine } from '../members/backup/engine.ts';
 import { restoreEngine } from '../members/restore/engine.ts';
 import { etcdRequests } from './etcd/requests/index.ts';
+import { mysqlRequests } from './mysql/requests/index.ts';
 import { engineNames } from './names.ts';
 
 /** The databases that Quorate runs. */
@@ -18,6 +19,7 @@ export const engines: Engine[] = [
   backupEngine(databases),
   restoreEngine(databases),
   ...etcdRequests(databases),
+  ...mysqlRequests(databases),
 ];
 
 /** The annotations by which clusters ask for an operator of every namespace, for texts. */

@@ -58,6 +58,7 @@ export const resourceTypes = {
     namespaced: true,
     subresource: 'resize',
   },
+  configMap: { group: '', version: 'v1', kind: 'ConfigMap', plural: 'configmaps', namespaced: true },
   service: { group: '', version: 'v1', kind: 'Service', plural: 'services', namespaced: true },
   claim: {
     group: '',

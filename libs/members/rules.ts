@@ -144,6 +144,8 @@ export interface MemberProcess {
   takesCommands?: true;
   /** Its database keeps copies in different zones: the script that starts it reads its own by `readZone`, see zone.ts. */
   learnsZone?: true;
+  /** It has the network of its node. */
+  hasHostNetwork?: true;
   /** Probes, as in a container. */
   readinessProbe?: object;
   startupProbe?: object;

@@ -14,6 +14,7 @@ import {
   jobVariable,
   type LogJob,
   type LogProgress,
+  loadJob,
   logJob,
   type Progress,
   readJob,
@@ -33,11 +34,12 @@ import { verifyBackup } from './read.ts';
 import { readData } from './read-data.ts';
 import { fetchLog, findLog, verifyLog } from './read-log.ts';
 import { cipherOf, entriesIn } from './secrets.ts';
-import { take } from './take.ts';
+import { databasesOf, take } from './take.ts';
 
 /**
  * What runs in the pods of backups: `take` makes one, `verify` reads one, `fetch` and `settle` let a member begin with one, and `read`
- * reads what it has then; `log` keeps what is written between them, and `reach` looks whether that leads to a moment. The job is in the environment, secrets are mounted as
+ * reads what it has then; `load` brings one of some databases into a cluster that runs;
+ * `log` keeps what is written between them, and `reach` looks whether that leads to a moment. The job is in the environment, secrets are mounted as
  * files, and the last words of the process are what a pass reads of it.
  */
 
@@ -77,6 +79,14 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
     const reading = { ...place, job, ...(file && { file }), signal };
     if (job.at) await (command === 'reach' ? findLog : verifyLog)(reading, job.at);
     if (command === 'verify') await verifyBackup(reading);
+    return { isWhole: true } satisfies z.infer<typeof verified>;
+  }
+  if (command === 'load') {
+    const job = jobAs(loadJob);
+    const [copying, place] = await Promise.all([copyingOf(job.into.engine), placeOf(job)]);
+    const { load } = databasesOf(copying, job.into.engine);
+    await verifyBackup({ ...place, job, file: copying.file, signal });
+    await load(job.into.host, await place.store.read(job.folder, signal), accessFor({}, signal));
     return { isWhole: true } satisfies z.infer<typeof verified>;
   }
   if (command === 'read') {

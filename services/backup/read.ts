@@ -42,7 +42,7 @@ export const objectOf = (
 /** Whether a file is what the manifest says. */
 export function checkPart({ sha256 }: Manifest['parts'][number]): WholeCheck {
   const hash = createHash('sha256');
-  return { update: (block) => hash.update(block), isWhole: () => hash.digest('hex') === sha256 };
+  return { update: (block) => void hash.update(block), isWhole: () => hash.digest('hex') === sha256 };
 }
 
 /** Reads one file of a backup to its end, into `target` where one is given. Throws BACKUP_DAMAGED where it is not as it was kept. */
@@ -58,14 +58,14 @@ export async function readPart(options: {
   const source = await store.read(name, signal);
   const measure = async function* (blocks: AsyncIterable<Buffer>) {
     for await (const block of blocks) {
-      check.update(block);
+      await check.update(block);
       yield block;
     }
   };
   await (cipher
     ? pipeline(source, cipher.decrypt(), measure, target, { signal })
     : pipeline(source, measure, target, { signal }));
-  if (!check.isWhole()) throw new QuorateError('BACKUP_DAMAGED', `${name} is not what was kept`);
+  if (!(await check.isWhole())) throw new QuorateError('BACKUP_DAMAGED', `${name} is not what was kept`);
 }
 
 export interface Reading {

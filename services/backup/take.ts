@@ -20,8 +20,15 @@ export interface Taking extends Access {
   progress(doneBytes: number, expectedBytes: number | undefined): void;
 }
 
+/** Throws CONFIG_INVALID where the engine copies no databases by themselves. */
+export function databasesOf({ databases }: Copying, engine: string): NonNullable<Copying['databases']> {
+  if (databases) return databases;
+  throw new QuorateError('CONFIG_INVALID', `a cluster of ${engine} is copied as a whole`);
+}
+
 function copyFor({ job, copying, password, tls, signal }: Taking): Promise<Copy> {
   const access = { password, tls, signal };
+  if (job.databases) return databasesOf(copying, job.engine).copy(job.hosts, job.databases, access);
   if (!job.isAlone) return copying.copy(job.hosts, access);
   const [host = ''] = job.hosts;
   if (copying.copyOf) return copying.copyOf(host, access);

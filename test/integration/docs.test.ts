@@ -52,7 +52,9 @@ describe('documentation', () => {
       .filter(isResource)
       .filter(({ apiVersion }) => !['v1', 'apps/v1'].includes(apiVersion));
     for (const { apiVersion, kind, metadata, spec = {} } of resources) {
-      const engine = engines.find(({ resource }) => resource.kind === kind);
+      const engine = engines.find(
+        ({ resource }) => resource.kind === kind && apiVersion.startsWith(`${resource.group}/`),
+      );
       assert.ok(engine, `${kind} is no kind of an engine`);
       const { group, version } = engine.resource;
       assert.equal(apiVersion, `${group}/${version}`);

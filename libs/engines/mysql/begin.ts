@@ -1,3 +1,5 @@
+import { defaults } from './settings.ts';
+
 /** How the process of a member is started: a shell script, which any image of MySQL can run. */
 
 export const clientPort = 3306;
@@ -20,6 +22,8 @@ export const restoredFolder = 'restored';
 
 /** Where the Secret with certificates is, if the spec names one. */
 export const tlsFolder = '/tls';
+
+const defaultLines = Object.entries(defaults).map(([name, value]) => `${name}=${value}`);
 
 /**
  * Whoever has no data begins with an empty database, and in no group: that is for Quorate to say. Its arguments are its server id,
@@ -45,10 +49,7 @@ CONF
 printf '%s\n' "$MY_CNF" >given.cnf
 cat >my.cnf <<CONF
 [mysqld]
-# By default they stay for 30 days, and fill the volume. Who was away for longer copies all data.
-binlog_expire_logs_seconds=259200
-# A group takes no writes to tables without a primary key.
-sql_generate_invisible_primary_key=ON
+${defaultLines.join('\n')}
 !include ${dataFolder}/given.cnf
 [mysqld]
 $(if [ -n "$user" ]; then echo "user=$user"; fi)
@@ -73,7 +74,6 @@ loose_group_replication_local_address=$2:${clientPort}
 loose_group_replication_communication_stack=MYSQL
 loose_group_replication_ip_allowlist=0.0.0.0/0,::/0
 loose_group_replication_recovery_use_ssl=ON
-loose_group_replication_single_primary_mode=ON
 loose_group_replication_start_on_boot=OFF
 # One that is not heard is replaced as soon as the others are sure of it.
 loose_group_replication_member_expel_timeout=0

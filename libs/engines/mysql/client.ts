@@ -16,17 +16,23 @@ import { clientPort, membersUser } from './begin.ts';
 import { isMysqlError, mysqlError } from './errors.ts';
 import { areEventsLate, takeEvents } from './events.ts';
 import type { Peer, ServerFact } from './said.ts';
+import { setVariables } from './set-variables.ts';
+import type { SettingsChange } from './settings.ts';
 
 /** What is asked of one server, and told to it. */
 export interface MysqlServer extends Connection<ServerFact>, AccessKeeper {
   /** Begins a group that it is alone in. */
-  begin(): Promise<void>;
+  begin(isMultiPrimary: boolean): Promise<void>;
   /** Lets it join the group that these are in, which goes on after the answer. `isEmpty`: it may copy all files of one of them. */
-  join(seeds: string[], isEmpty: boolean): Promise<void>;
+  join(seeds: string[], isEmpty: boolean, isMultiPrimary: boolean): Promise<void>;
   /** Answers whether it is out of its group. */
   leave(): Promise<boolean>;
   /** Lets the member of this id take writes in place of the present one. */
   handOver(id: string): Promise<void>;
+  /** Lets every member of its group take writes, or itself alone. */
+  changeMode(isMultiPrimary: boolean): Promise<void>;
+  /** Takes these settings while it runs. Answers the names of those that need a restart. */
+  setVariables(values: SettingsChange['values']): Promise<string[]>;
   /** Of these transactions those that it does not have, nor is about to. */
   lacks(transactions: string): Promise<string>;
   /** Gives clients these passwords, where it takes writes. Else it fails as long as it does not know them. */
@@ -51,6 +57,7 @@ const question = `SELECT JSON_OBJECT(
   'isBusy', EXISTS (SELECT * FROM information_schema.processlist
     WHERE info LIKE 'START GROUP_REPLICATION%' OR info LIKE 'STOP GROUP_REPLICATION%'),
   'isBeginning', @@group_replication_bootstrap_group,
+  'isSinglePrimary', @@group_replication_single_primary_mode,
   'group', (SELECT JSON_ARRAYAGG(JSON_OBJECT('id', member_id, 'host', member_host, 'state', member_state,
     'role', member_role)) FROM performance_schema.replication_group_members),
   'users', ${keptUsers},
@@ -61,11 +68,12 @@ const question = `SELECT JSON_OBJECT(
 interface Said
   extends Omit<
     ServerFact,
-    'group' | 'isBusy' | 'isBeginning' | 'state' | 'isPrimary' | 'access' | 'areEventsLate'
+    'group' | 'isBusy' | 'isBeginning' | 'state' | 'isPrimary' | 'isMultiPrimary' | 'access' | 'areEventsLate'
   > {
   /** MySQL answers some of these with a number, and some with `true`. */
   isBusy: number | boolean;
   isBeginning: number | boolean;
+  isSinglePrimary: number | boolean;
   group: { id: string; host: string; state: string; role: string }[] | null;
   users: Record<string, string> | null;
   databases: Record<string, string> | null;
@@ -89,6 +97,7 @@ function factOf(answer: Said): ServerFact {
   const isPrimary = state === 'online' && own?.role === 'PRIMARY';
   return {
     ...{ id, state, isPrimary, isBusy: Boolean(isBusy), isBeginning: Boolean(isBeginning) },
+    isMultiPrimary: state !== 'offline' && !answer.isSinglePrimary,
     version: /^[\d.]+/.exec(version)?.[0] ?? version,
     group: state === 'offline' ? [] : peers.sort((a, b) => (a.name < b.name ? -1 : 1)),
     has: state === 'offline' ? has : null,
@@ -153,7 +162,8 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
       return rows as unknown as Row[];
     } catch (error) {
       signal.throwIfAborted();
-      throw mysqlError(codeOf((error as { errno?: number }).errno), `${host}: ${messageOf(error)}`);
+      const { errno } = error as { errno?: number };
+      throw mysqlError(codeOf(errno), `${host}: ${messageOf(error)}`, { errno });
     }
   }
 
@@ -164,18 +174,18 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
       return factOf(typeof said === 'string' ? (JSON.parse(said) as Said) : (said as Said));
     },
 
-    async begin() {
+    async begin(isMultiPrimary) {
       const { state } = await server.look();
       if (state === 'offline') {
-        await leaveBefore();
+        await prepare(isMultiPrimary);
         await ask('SET GLOBAL group_replication_bootstrap_group = ON');
         await ask('START GROUP_REPLICATION', [], patienceMs);
       }
       await ask('SET GLOBAL group_replication_bootstrap_group = OFF');
     },
 
-    async join(seeds, isEmpty) {
-      await leaveBefore();
+    async join(seeds, isEmpty, isMultiPrimary) {
+      await prepare(isMultiPrimary);
       await ask('SET GLOBAL group_replication_bootstrap_group = OFF');
       await ask('SET GLOBAL group_replication_group_seeds = ?', [seeds.join(',')]);
       await ask(`SET GLOBAL group_replication_clone_threshold = ${isEmpty ? mostReplayed : 'DEFAULT'}`);
@@ -198,6 +208,13 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
       await ask(`SELECT group_replication_set_as_primary(?, ${handoverSeconds})`, [id], patienceMs);
     },
 
+    async changeMode(isMultiPrimary) {
+      const mode = isMultiPrimary ? 'multi_primary_mode()' : 'single_primary_mode(@@server_uuid)';
+      await ask(`SELECT group_replication_switch_to_${mode}`, [], patienceMs);
+    },
+
+    setVariables: (values) => setVariables(ask, values),
+
     async lacks(transactions) {
       const [row] = await ask<{ lacking: string }>(`SELECT GTID_SUBTRACT(?, ${allOf}) AS lacking`, [
         transactions,
@@ -206,8 +223,11 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     },
 
     async takePassword({ password: first, other }) {
-      const { isPrimary } = await server.look();
-      if (isPrimary) {
+      // Of several primaries, one with a newer version than the others takes no writes.
+      const [row] = await ask<{ isClosed: number }>('SELECT @@super_read_only AS isClosed');
+      if (!row?.isClosed && (await server.look()).isPrimary) {
+        // Another primary may just have done the same.
+        await ask("SET SESSION group_replication_consistency = 'BEFORE'");
         await ask('ALTER USER root IDENTIFIED BY ?', [first]);
         // The first one counts as the present one here, and so both are good.
         if (other === undefined) await ask('ALTER USER root DISCARD OLD PASSWORD');
@@ -231,10 +251,15 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     close: () => void session?.then((opened) => opened.destroy()).catch(() => undefined),
   };
 
-  /** One that was expelled has to leave first. Then it can be told with which user members come to each other. */
-  async function leaveBefore(): Promise<void> {
+  /** One that was expelled has to leave first. Then it can be told who takes writes, and with which user members come to each other. */
+  async function prepare(isMultiPrimary: boolean): Promise<void> {
     if (!(await server.leave()))
       throw mysqlError('MYSQL_NOT_MOVED', `${host}: it has yet to leave its group`);
+    // MySQL refuses to have both of these on, even for a moment.
+    const checks = 'SET GLOBAL group_replication_enforce_update_everywhere_checks';
+    await ask(`${checks} = OFF`);
+    await ask(`SET GLOBAL group_replication_single_primary_mode = ${!isMultiPrimary}`);
+    if (isMultiPrimary) await ask(`${checks} = ON`);
     await ask(
       "CHANGE REPLICATION SOURCE TO SOURCE_USER = ?, SOURCE_PASSWORD = ? FOR CHANNEL 'group_replication_recovery'",
       [membersUser, password ?? ''],

@@ -1,15 +1,13 @@
-import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
 import { createConnection } from 'mysql2/promise';
 import type { Access, Copy, Copying } from '../../engine/copying.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import { countLasting } from '../../members/backup/lasting.ts';
-import { outputOf, settingsFile } from '../../members/backup/program.ts';
-import { clientPort, dumpName, membersUser, restoredFolder } from './begin.ts';
+import { dumpName, restoredFolder } from './begin.ts';
 import { connectMysql, sessionWith } from './client.ts';
+import { checkDump, dumpAll, dumpDatabases, dumpingProgram, loadDatabases } from './dump-file.ts';
 import { mysqlError } from './errors.ts';
 import { log, presentFile } from './log.ts';
 import { isServing, type ServerFact } from './said.ts';
@@ -21,7 +19,7 @@ const answerTimeoutMs = 5000;
 /** How long a replica may take to get what was confirmed by now, in milliseconds. Then the primary is copied itself. */
 const catchUpMs = 10_000;
 
-const program = 'mysqldump';
+const fileName = 'databases.sql.gz';
 
 interface Server {
   host: string;
@@ -30,22 +28,28 @@ interface Server {
 
 /** All data of a replica that has what was confirmed by now, as SQL; or of the primary, where there is none. */
 export const copying: Copying = {
-  program,
+  program: dumpingProgram,
   smallest: { members: 1 },
 
   async copy(hosts, access) {
-    const asked = await Promise.allSettled(hosts.map((host) => serverAt(host, access)));
-    const servers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
-    const serving = servers.filter(({ said }) => isServing(said));
-    const primary = serving.find(({ said }) => said.isPrimary);
-    if (!primary) {
-      const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
-      throw mysqlError('MYSQL_UNREACHABLE', ['no primary among those that answer', ...why].join('; '));
-    }
+    const { primary, replicas } = await servingOf(hosts, access);
     const logFile = await fileAt(primary.host, access);
-    for (const replica of serving.filter((server) => server !== primary))
-      if (await catchesUp(replica.host, access)) return { ...(await copyOf(replica, access)), ...logFile };
-    return { ...(await copyOf(primary, access)), ...logFile };
+    return { ...(await copyOf((await caughtUp(replicas, access)) ?? primary, access)), ...logFile };
+  },
+
+  file: { name: fileName, check: checkDump },
+
+  databases: {
+    async copy(hosts, names, access) {
+      const { primary, replicas } = await servingOf(hosts, access);
+      const server = (await caughtUp(replicas, access)) ?? primary;
+      const { databases = [] } = await tablesOf(server.host, access);
+      const unknown = names.filter((name) => !databases.includes(name));
+      if (unknown.length > 0) throw mysqlError('MYSQL_REFUSED', `there is no database ${unknown.join(', ')}`);
+      const open = () => dumpDatabases(server.host, names, access);
+      return { ...originOf(server), parts: [{ name: fileName, open }] };
+    },
+    load: loadDatabases,
   },
 
   log,
@@ -63,12 +67,28 @@ export const copying: Copying = {
   },
 };
 
-const copyOf = async ({ host, said }: Server, access: Access): Promise<Copy> => ({
-  version: said.version,
-  from: host.split('.')[0] ?? host,
-  parts: [{ name: dumpName, open: () => Readable.from(dumpOf(host, access), { objectMode: false }) }],
-  ...(await countLasting(() => tablesOf(host, access))),
+const originOf = ({ host, said }: Server) => ({ version: said.version, from: host.split('.')[0] ?? host });
+
+const copyOf = async (server: Server, access: Access): Promise<Copy> => ({
+  ...originOf(server),
+  parts: [{ name: dumpName, open: () => dumpAll(server.host, access) }],
+  ...(await countLasting(() => tablesOf(server.host, access))),
 });
+
+async function servingOf(hosts: string[], access: Access): Promise<{ primary: Server; replicas: Server[] }> {
+  const asked = await Promise.allSettled(hosts.map((host) => serverAt(host, access)));
+  const servers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+  const serving = servers.filter(({ said }) => isServing(said));
+  const primary = serving.find(({ said }) => said.isPrimary);
+  if (primary) return { primary, replicas: serving.filter((server) => server !== primary) };
+  const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
+  throw mysqlError('MYSQL_UNREACHABLE', ['no primary among those that answer', ...why].join('; '));
+}
+
+async function caughtUp(replicas: Server[], access: Access): Promise<Server | undefined> {
+  for (const replica of replicas) if (await catchesUp(replica.host, access)) return replica;
+  return undefined;
+}
 
 async function serverAt(host: string, { password, signal }: Access): Promise<Server> {
   const server = connectMysql(host, { timeoutMs: answerTimeoutMs, signal, password });
@@ -99,22 +119,4 @@ async function fileAt(host: string, { password }: Access): Promise<Pick<Copy, 'l
   } finally {
     session.destroy();
   }
-}
-
-/** The users are in it, and which transactions it has: whoever begins with it lets others copy all of it, too. */
-async function* dumpOf(host: string, { password = '', signal }: Access) {
-  const { address } = await lookup(host);
-  const settings = ['[client]', `user=${membersUser}`, `password="${password}"`, ''].join('\n');
-  const args = [
-    ...[
-      `--defaults-file=${settingsFile}`,
-      `--host=${address}`,
-      `--port=${clientPort}`,
-      '--ssl-mode=REQUIRED',
-    ],
-    ...['--all-databases', '--single-transaction', '--routines', '--events', '--triggers'],
-    // With the place in its log, mysqldump flushes tables on this server alone.
-    ...['--hex-blob', '--set-gtid-purged=ON', '--source-data=2', '--max-allowed-packet=1G'],
-  ];
-  yield* outputOf(program, args, settings, signal);
 }

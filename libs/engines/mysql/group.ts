@@ -1,8 +1,10 @@
 import { type ClaimFact, isKept, type PodFact } from '../../members/facts/facts.ts';
 import { memberNumber } from '../../members/names.ts';
+import { compareVersions } from '../../members/versions.ts';
 import { type World as AnyWorld, claimOf, podOf } from '../../members/world.ts';
 import type { MysqlSpec } from './resource.ts';
-import { isAlive, isServing, type MysqlSaid, type ServerFact } from './said.ts';
+import { roles } from './rules.ts';
+import { isAlive, isServing, type MysqlFacts, type MysqlSaid, type ServerFact } from './said.ts';
 
 /** The group of the servers, put together from what all of them said. Pure. */
 
@@ -19,11 +21,12 @@ export interface Server {
 export type Living = Server & { pod: PodFact; said: ServerFact };
 
 export interface World extends AnyWorld<MysqlSpec, MysqlSaid> {
+  facts: MysqlFacts;
   /** All that have a pod or data, sorted by number. */
   servers: Server[];
   /** Those that serve, in a group that has its majority. */
   group: Living[];
-  /** Who of them takes writes. */
+  /** Who of them takes writes. Where all do, the one that the service for the primary leads to. */
   primary: Living | undefined;
   /** By the spec, also where its data cannot be brought to it: `wantedVersion` is one that it can be brought to. */
   askedVersion: string;
@@ -54,9 +57,16 @@ export function groupOf(
   // For a moment one may still see the primary of before.
   const votes = group.flatMap(({ said }) => said.group.filter(({ isPrimary }) => isPrimary));
   const votesFor = ({ name }: Server) => votes.filter((peer) => peer.name === name).length;
-  const [primary] = group.filter((server) => votesFor(server) > 0).sort((a, b) => votesFor(b) - votesFor(a));
+  const leading = group.filter((server) => votesFor(server) > 0).sort((a, b) => votesFor(b) - votesFor(a));
+  const [primary] = group.every(({ said }) => said.isMultiPrimary) ? leading.sort(byRank) : leading;
   return { servers, group, primary };
 }
+
+const isFound = ({ pod }: Living): number => Number(pod.role === roles.primary);
+
+/** Of several primaries, only those of the lowest version take writes. Clients stay with the one that they have. */
+const byRank = (a: Living, b: Living): number =>
+  compareVersions(a.said.version, b.said.version) || isFound(b) - isFound(a) || a.number - b.number;
 
 /** Any of these is in a group that can take writes, or is about to be. */
 export const isGrouped = ({ said }: Living): boolean => said.state !== 'offline' && isAlive(said);

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import type { Engine } from '../../engine/contract.ts';
 import { labels, resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulate/node.ts';
+import { key } from '../../members/testing/disturbances.ts';
 import { type Stories, tellStories } from '../../members/testing/histories.ts';
 import { runsAsAsked } from '../../members/testing/stories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
@@ -22,6 +23,7 @@ const stories: Stories<MysqlSpec> = {
     membersChanged: (spec, pick) => ({ ...spec, members: 1 + (pick % 5) }),
     versionChanged: (spec, pick) => ({ ...spec, version: versions[pick % versions.length] ?? '' }),
     settingsChanged: (spec, pick) => ({ ...spec, config: { name: `settings-${pick % 3}` } }),
+    modeChanged: (spec, pick) => ({ ...spec, multiMaster: pick % 2 === 0 }),
     usersChanged,
     podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
   },
@@ -39,6 +41,11 @@ const stories: Stories<MysqlSpec> = {
     });
     const node = simulatedNode('mysql', likeness);
     putSecrets(node.kube);
+    for (const number of [0, 1, 2])
+      node.kube.put(resourceTypes.configMap, {
+        ...{ apiVersion: 'v1', kind: 'ConfigMap', data: { 'my.cnf': `max_connections=10${number}` } },
+        metadata: { namespace: key.namespace, name: `settings-${number}` },
+      });
     const isRunning = runsAsAsked(mysqlRules, node);
     return {
       ...{ engine: mysqlBy(likeness.connect) as Engine, node, spec },

@@ -1,4 +1,4 @@
-import type { Engine } from '../../engine/contract.ts';
+import type { Engine, ObserveContext } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { type AskLog, askLog, observeLog } from '../../members/backup/observe.ts';
 import { type Credentials, observeWithCredentials } from '../../members/credentials.ts';
@@ -10,9 +10,10 @@ import { copying } from './copying.ts';
 import { example } from './example.ts';
 import { mysqlLikeness } from './likeness.ts';
 import { planner } from './planner.ts';
-import type { MysqlSpec } from './resource.ts';
+import { type MysqlSpec, mysqlSpec } from './resource.ts';
 import { mysqlRules } from './rules.ts';
 import type { MysqlFacts, MysqlSaid } from './said.ts';
+import { serverLines } from './settings.ts';
 import { mysqlSteps } from './steps.ts';
 
 /** How long one server may take to answer, in milliseconds; a frozen one costs a pass this much. */
@@ -31,14 +32,20 @@ export function mysqlBy(
     const server = connect(ip, { timeoutMs: answerTimeoutMs, signal });
     return answer(() => server.look()).finally(() => server.close());
   };
+  const look = lookAt<MysqlSaid>({ ask, isWell: ({ ok }) => ok });
   return {
     ...planner,
     owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
     async observe(context) {
       const log = observeLog(askLog, context);
-      return { ...(await observeWithCredentials(mysqlRules, known, ask, context)), log: await log };
+      const settings = readSettings(context);
+      const facts = await observeWithCredentials(mysqlRules, known, ask, context);
+      return { ...facts, log: await log, ...(settings && { settings: await settings }) };
     },
-    look: lookAt<MysqlSaid>({ ask, isWell: ({ ok }) => ok }),
+    look: {
+      ...look,
+      isUnwatched: (facts) => facts.settings !== undefined || look.isUnwatched?.(facts) === true,
+    },
     steps: mysqlSteps(connect, (ip) => known.get(ip)?.passwords),
     simulate: (observed) =>
       aheadOf(observed, () => {
@@ -46,6 +53,17 @@ export function mysqlBy(
         return { engine: mysqlBy(likeness.connect), likeness };
       }),
   };
+}
+
+/** What the ConfigMap has that the spec names, if it names one. */
+function readSettings({ key, kube, resource, signal }: ObserveContext) {
+  const { name } = mysqlSpec.safeParse(resource?.['spec']).data?.config ?? {};
+  if (name === undefined) return undefined;
+  return answer(async () => {
+    const found = await kube.get(resourceTypes.configMap, key.namespace, name, signal);
+    const file = (found?.['data'] as Record<string, string> | undefined)?.['my.cnf'];
+    return file === undefined ? null : serverLines(file);
+  });
 }
 
 /** MySQL. To learn how it is operated, read runbook.ts and the files of `situations/`. */

@@ -1,42 +1,17 @@
 import { type AccessFact, noAccess } from '../../members/access.ts';
 import type { FamiliarLikeness } from '../../members/simulate/ahead.ts';
-import type { Disk, Process } from '../../members/simulate/node.ts';
+import type { Disk } from '../../members/simulate/node.ts';
 import { compareVersions } from '../../members/versions.ts';
 import { neededVersion } from './begin.ts';
 import type { Connect, MysqlServer } from './client.ts';
 import { mysqlError } from './errors.ts';
+import { type Data, dataOf, type Group, type Server, setOf, versionOf } from './likeness-server.ts';
 import { isServing, type MysqlSaid, type Peer, type ServerFact } from './said.ts';
 
 /**
  * Group replication in small, for simulated worlds: who is in which group, who leads it, and what becomes of writes. Clients write all
  * the time to every server that takes it, and know what was confirmed.
  */
-
-/** What a server keeps on its volume. */
-interface Data {
-  id: string;
-  /** The numbers of the writes that it has. */
-  writes: number[];
-  /** The newest version that has run on it. */
-  version: string;
-  access: AccessFact;
-}
-
-interface Group {
-  /** By name, in the order in which they joined, with the number of ticks that each was not heard for. */
-  silentTicks: Map<string, number>;
-  primary: string;
-}
-
-interface Server {
-  process: Process;
-  data: Data;
-  group: Group | undefined;
-  /** What it has got of its group, and not on its disk yet. */
-  received: number[];
-  /** For so many ticks it is getting its data. */
-  recovering: number;
-}
 
 export interface MysqlLikeness extends FamiliarLikeness<MysqlSaid> {
   connect: Connect;
@@ -58,13 +33,9 @@ interface Surroundings {
 /** A group waits for so many ticks until it goes on without a member. */
 const patienceTicks = 4;
 
-const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | undefined;
-
-const versionOf = ({ image }: Process): string => image.split(':').at(-1) ?? '';
-
-/** As MySQL writes it. */
-const setOf = (writes: number[]): string =>
-  writes.length === 0 ? '' : `group:${writes.toSorted((a, b) => a - b).join(':')}`;
+/** Some of the variables that a server reads only when it starts. */
+const readOnly =
+  /^(performance_schema|lower_case_table_names|skip_|innodb_(page_size|buffer_pool_instances))/;
 
 export function mysqlLikeness({
   disks = () => new Map(),
@@ -171,20 +142,22 @@ export function mysqlLikeness({
 
   function factOf({ data, group, process, recovering }: Server): ServerFact {
     const heard = group ? heardIn(group).map((each) => each.process.name) : [];
+    const leads = (name: string) =>
+      name === group?.primary || (group?.isMultiPrimary === true && servers.get(name)?.recovering === 0);
     const peers = group
       ? membersOf(group).map((name): Peer => {
           const isHeard = heard.includes(name);
           const isOnline = isHeard && servers.get(name)?.recovering === 0;
-          return { name, isHeard, isOnline, isPrimary: name === group.primary };
+          return { name, isHeard, isOnline, isPrimary: leads(name) };
         })
       : [];
     return {
       ...{ id: data.id, version: versionOf(process), isBusy: false, isBeginning: false },
       state: group === undefined ? 'offline' : recovering > 0 ? 'recovering' : 'online',
-      isPrimary: group?.primary === process.name,
+      ...{ isPrimary: leads(process.name), isMultiPrimary: group?.isMultiPrimary === true },
       group: peers.sort((a, b) => (a.name < b.name ? -1 : 1)),
       has: group === undefined ? setOf(data.writes) : null,
-      access: group?.primary === process.name ? structuredClone(data.access) : noAccess,
+      access: leads(process.name) ? structuredClone(data.access) : noAccess,
       areEventsLate: false,
     };
   }
@@ -196,18 +169,19 @@ export function mysqlLikeness({
         throw mysqlError('MYSQL_UNREACHABLE', ip);
       return server;
     }
+    const access = () => at().then((own) => (servers.get(own.group?.primary ?? '') ?? own).data.access);
     return {
       look: async () => factOf(await at()),
-      async begin() {
+      async begin(isMultiPrimary) {
         const server = await at();
         const { name } = server.process;
-        server.group = { silentTicks: new Map([[name, 0]]), primary: name };
+        server.group = { silentTicks: new Map([[name, 0]]), primary: name, isMultiPrimary };
       },
-      async join(seeds) {
+      async join(seeds, _isEmpty, isMultiPrimary) {
         const server = await at();
         const names = seeds.map((seed) => seed.split('.')[0]);
         const group = groups().find((each) => hasMajority(each) && names.includes(each.primary));
-        if (!group) return;
+        if (!group || (group.isMultiPrimary === true) !== isMultiPrimary) return;
         group.silentTicks.set(server.process.name, 0);
         Object.assign(server, { group, recovering: 2 });
       },
@@ -228,6 +202,14 @@ export function mysqlLikeness({
         if (!group || heir?.group !== group) throw mysqlError('MYSQL_REFUSED', 'it is not in the group');
         group.primary = heir.process.name;
       },
+      async changeMode(isMultiPrimary) {
+        const { group, process } = await at();
+        if (!group) throw mysqlError('MYSQL_REFUSED', 'it is in no group');
+        spread(group);
+        Object.assign(group, { isMultiPrimary, primary: process.name });
+      },
+      setVariables: async (values) =>
+        at().then(() => Object.keys(values).filter((name) => readOnly.test(name))),
       async lacks(transactions) {
         const { data } = await at();
         const [, ...numbers] = transactions.split(':');
@@ -237,13 +219,13 @@ export function mysqlLikeness({
         await at();
       },
       async keepUser(name, _password, version) {
-        (await at()).data.access.users[name] = version;
+        (await access()).users[name] = version;
       },
       async keepDatabase(name, owner) {
-        (await at()).data.access.databases[name] = owner;
+        (await access()).databases[name] = owner;
       },
       async endUser(name) {
-        delete (await at()).data.access.users[name];
+        delete (await access()).users[name];
       },
       takeEvents: async () => undefined,
       close: () => undefined,
@@ -301,6 +283,7 @@ export function mysqlLikeness({
       groups().find(isMember) ?? {
         silentTicks: new Map(peers.map(({ name }) => [name, 0])),
         primary: peers.find(({ isPrimary }) => isPrimary)?.name ?? '',
+        isMultiPrimary: peers.filter(({ isPrimary }) => isPrimary).length > 1,
       }
     );
   }

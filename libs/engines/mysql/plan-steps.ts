@@ -12,11 +12,12 @@ import type { BeginGroup, HandOver, JoinGroup, LeaveGroup, Process } from './ste
 export const processOf = ({ name, pod, said }: Living): Process => ({ name, ip: pod.ip ?? '', id: said.id });
 
 /** `others`: nobody of them may be in a group, or there would be two. */
-export function beginGroup(server: Living, others: Living[], why: string): Step {
+export function beginGroup({ spec }: World, server: Living, others: Living[], why: string): Step {
   const args: BeginGroup = {
     ...processOf(server),
     has: server.said.has ?? '',
     others: others.map(processOf),
+    isMultiPrimary: spec.multiMaster === true,
   };
   return { step: 'beginGroup', subject: server.name, why, args };
 }

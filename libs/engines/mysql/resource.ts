@@ -18,11 +18,12 @@ export const mostMembers = 9;
 /** MySQL takes no longer name of a user. */
 const longestUserName = 32;
 
-const reference = (description: string) =>
-  z
-    .object({ name: z.string().min(1) })
-    .optional()
-    .describe(description);
+export const oracleApi = { group: 'mysql.oracle.com', version: 'v1alpha1' };
+
+/** Another object in the same namespace. */
+export const named = z.object({ name: z.string().min(1).describe('Its name.') });
+
+const reference = (description: string) => named.optional().describe(description);
 
 /** A whole claim, of which the spec counts. */
 const claimTemplate = z.looseObject({ spec: passedOn });
@@ -57,13 +58,17 @@ const fields = z.looseObject({
     .default(1000)
     .describe("The number of a member is added to it, and the sum is MySQL's server_id."),
   multiMaster: z
-    .literal(false, 'one member takes writes, so that none of them conflict: remove it')
+    .boolean()
     .optional()
-    .describe('Only false.'),
+    .describe(
+      'Whether every member takes writes. Of two that change the same row at once, one is rolled back.',
+    ),
   hostNetwork: z
-    .literal(false, 'each member has an address of its own: remove it')
+    .boolean()
     .optional()
-    .describe('Only false.'),
+    .describe(
+      'Whether members have the network of their nodes. Then each needs a node of its own, with port 3306.',
+    ),
   nodeSelector: z
     .record(z.string(), z.string())
     .optional()
@@ -81,7 +86,7 @@ const fields = z.looseObject({
     'The Secret that has the password of the user root, as "password". If absent, one is made, and is in the Secret <name>-app.',
   ),
   config: reference(
-    'The ConfigMap that has settings of MySQL, as "my.cnf". Members read it when they start. Give another name to bring them other settings.',
+    'The ConfigMap that has settings of MySQL, as "my.cnf". A change of it reaches members while they run, or by restarts if MySQL needs them. Another name restarts them.',
   ),
   sslSecret: reference('The Secret that has the certificate of all members: ca.crt, tls.crt and tls.key.'),
   resources: z
@@ -106,17 +111,24 @@ const fields = z.looseObject({
 });
 
 /** Names that MySQL has itself, or that every cluster has. */
-const reserved = /^(quorate|mysql|sys|information_schema|performance_schema)$/;
+export const reservedNames = /^(quorate|mysql|sys|information_schema|performance_schema)$/;
 
-export const mysqlSpec = fields.superRefine(checkAccess('root', reserved)).superRefine((spec, context) => {
-  for (const [before, now] of Object.entries(renamed))
-    if (before in spec) context.addIssue({ code: 'custom', path: [before], message: `is called ${now} now` });
-});
+export const mysqlSpec = fields
+  .superRefine(checkAccess('root', reservedNames))
+  .superRefine((spec, context) => {
+    if (spec.multiMaster && spec.backup?.continuous) {
+      const message = 'needs one primary, whose log is kept: take it or spec.multiMaster away';
+      context.addIssue({ code: 'custom', path: ['backup', 'continuous'], message });
+    }
+    for (const [before, now] of Object.entries(renamed))
+      if (before in spec)
+        context.addIssue({ code: 'custom', path: [before], message: `is called ${now} now` });
+  });
 
 export type MysqlSpec = z.infer<typeof mysqlSpec>;
 
 export const mysqlResource = {
-  ...{ group: 'mysql.oracle.com', version: 'v1alpha1' },
+  ...oracleApi,
   ...{ kind: 'Cluster', plural: 'mysqlclusters', singular: 'mysqlcluster', shortNames: ['mysql'] },
   description: 'MySQL with group replication, kept running by Quorate.',
   spec: mysqlSpec,

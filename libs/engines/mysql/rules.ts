@@ -5,6 +5,7 @@ import { majorityOf } from '../../members/serving.ts';
 import { begin, clientFile, clientPort, dataFolder, restore, tlsFolder } from './begin.ts';
 import { type MysqlSpec, mostMembers, mysqlResource } from './resource.ts';
 import { hasMajority, isServing, type MysqlSaid } from './said.ts';
+import { takes } from './settings.ts';
 
 /** What clients look for: the label of the members, and the ends of their services' names. */
 export const roles = { primary: 'primary', replica: 'replica' };
@@ -23,8 +24,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
   needed: majorityOf,
   role: (said) =>
     said.ok && isServing(said.value) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined,
-  // Beside the password there is nothing in it.
-  takes: () => true,
+  takes,
   process,
 };
 
@@ -46,11 +46,13 @@ function template(spec: MysqlSpec): Template {
     password: { secret: spec.rootPasswordSecret?.name, members: true },
     claim: spec.volumeClaimTemplate.spec,
     keepAfterDelete: storage?.keepAfterDelete?.toString(),
-    config: { path: 'spec.rootPasswordSecret', text: '' },
+    // What the ConfigMap says is added in runbook.ts.
+    config: { path: 'my.cnf', text: '' },
     settings: {
       'spec.config': spec.config?.name,
       'spec.sslSecret': spec.sslSecret?.name,
       'spec.baseServerId': spec.baseServerId,
+      'spec.hostNetwork': spec.hostNetwork,
     },
     roles: Object.values(roles),
     paths: {
@@ -97,6 +99,7 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
     ],
     dataFolder,
     restore: ['sh', '-c', restore],
+    ...(spec.hostNetwork && { hasHostNetwork: true }),
     ...(spec.sslSecret && { secrets: { [tlsFolder]: spec.sslSecret.name } }),
     // One that is out of its group has old data, or none yet.
     readinessProbe: {

@@ -11,7 +11,6 @@ import {
   predecessorLeft,
   runByAnother,
 } from '../../members/situations/birth.ts';
-import { configTaken, hasEnded } from '../../members/situations/config.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { replacing } from '../../members/situations/replacing.ts';
@@ -35,6 +34,13 @@ import type { MysqlSaid } from './said.ts';
 import { forming, growing, joining, notBegun } from './situations/forming.ts';
 import { groupLost, groupsApart } from './situations/regrouping.ts';
 import { leaving, rolling, unready, versionRefused } from './situations/rolling.ts';
+import {
+  modeChanged,
+  settingsAwaited,
+  settingsMissing,
+  settingsTaken,
+  templateOf,
+} from './situations/settings.ts';
 import { statusOf } from './status.ts';
 
 /** How a group of MySQL servers is operated. They elect their primary themselves. */
@@ -67,7 +73,7 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
         ),
         ...group.filter((server) => server !== primary).flatMap(({ pod }) => giveRole(roles.replica, pod)),
         ...(primary.said.isBeginning
-          ? [beginGroup(primary, [], 'it has begun the group, and begins no other')]
+          ? [beginGroup(world, primary, [], 'it has begun the group, and begins no other')]
           : []),
         ...(isNoting ? [] : noteGroup(world)),
       ];
@@ -75,21 +81,6 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
       return all.length > 0 ? { ...decided, steps: all } : decided;
     },
   }));
-
-/** The primary first: the others get the passwords from it. */
-const settingsTaken: Situation<World> = {
-  reason: configTaken.reason,
-  decide(world) {
-    const { primary, facts, template } = world;
-    const isLate = primary?.pod.config !== template.config?.text;
-    return configTaken.decide({
-      ...world,
-      pods: world.pods.filter((pod) =>
-        isLate ? pod === primary?.pod : hasEnded(pod) || facts.members[pod.name]?.ok,
-      ),
-    });
-  },
-};
 
 const usersChanged = accessChanged<World>(
   ({ primary }) => primary && { name: primary.name, access: primary.said.access, place: processOf(primary) },
@@ -107,7 +98,15 @@ const runbook: Situation<World>[] = [
     notesLost,
     notesOutdated(),
   ],
-  ...[originDamaged, notBegun, passwordMissing, versionCorrected, imageCorrected, specCorrected],
+  ...[
+    originDamaged,
+    notBegun,
+    passwordMissing,
+    settingsAwaited,
+    versionCorrected,
+    imageCorrected,
+    specCorrected,
+  ],
   ...[claimMissing, podFinished, forming],
   ...kept([
     allLost,
@@ -120,7 +119,8 @@ const runbook: Situation<World>[] = [
     joining,
     leaving,
   ]),
-  ...kept([settingsTaken, passwordChanging, usersChanged, unready, rolling, versionRefused, well]),
+  ...kept([settingsTaken, passwordChanging, usersChanged, unready]),
+  ...kept([settingsMissing, rolling, modeChanged, versionRefused, well]),
 ];
 
 const saidVersion = RegExp(`${neededVersion}([0-9.]+)`);
@@ -146,6 +146,7 @@ export const plan = planBy<MysqlSpec, MysqlSaid, World>({
   see: (world) => ({
     ...{ ...world, ...groupOf(world), askedVersion: world.wantedVersion },
     wantedVersion: readableVersion(world),
+    template: templateOf(world),
   }),
   runbook,
   status: statusOf,

@@ -5,7 +5,11 @@ import type { Facts } from '../../members/facts/facts.ts';
 /** What a server of MySQL says, as a fact. What changes while nothing happens is left out. Pure. */
 
 export type MysqlSaid = Answer<ServerFact>;
-export type MysqlFacts = Facts<MysqlSaid>;
+
+export interface MysqlFacts extends Facts<MysqlSaid> {
+  /** What the ConfigMap of the spec has for the server, if the spec names one; `null`: there is none, or no "my.cnf" in it. */
+  settings?: Answer<string[] | null>;
+}
 
 /** A member of a group, as another one sees it. */
 export interface Peer {
@@ -24,6 +28,8 @@ export interface ServerFact {
   state: 'online' | 'recovering' | 'offline';
   /** It takes writes, by its own word. */
   isPrimary: boolean;
+  /** Every member of its group takes writes. */
+  isMultiPrimary: boolean;
   /** It is about to join its group, or to leave it. */
   isBusy: boolean;
   /** It has begun its group, and would begin another one when it joins it again. */

@@ -8,6 +8,7 @@ import type { Connect, MysqlServer } from './client.ts';
 import { mysqlError } from './errors.ts';
 import { mysqlRules } from './rules.ts';
 import { isAlive, isServing, type ServerFact } from './said.ts';
+import { changeBetween, restartingFor } from './settings.ts';
 
 /** Steps on the servers themselves. Each looks at them again before it does anything. */
 
@@ -23,6 +24,7 @@ export interface BeginGroup extends Process {
   has: string;
   /** None of them may be in a group. */
   others: Process[];
+  isMultiPrimary: boolean;
 }
 
 export interface JoinGroup extends Process {
@@ -38,6 +40,10 @@ export interface LeaveGroup extends Process {
 
 export interface HandOver extends Process {
   heir: Process;
+}
+
+export interface ChangeMode extends Process {
+  isMultiPrimary: boolean;
 }
 
 const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
@@ -68,14 +74,19 @@ export function mysqlSteps(
   return {
     ...sharedSteps(mysqlRules),
 
-    takeConfig: takeConfig(async (ip, _text, signal) => {
+    takeConfig: takeConfig(async (ip, text, signal, before) => {
       const passwords = passwordsOf(ip);
-      if (!passwords) return;
+      const { values, restartFor } = changeBetween(before, text);
       const server = connect(ip, { timeoutMs, signal });
-      await server.takePassword(passwords).finally(() => server.close());
+      try {
+        if (passwords) await server.takePassword(passwords);
+        return restartingFor(text, [...restartFor, ...(await server.setVariables(values))]);
+      } finally {
+        server.close();
+      }
     }),
 
-    async beginGroup({ has, others, ...args }: BeginGroup, context) {
+    async beginGroup({ has, others, isMultiPrimary, ...args }: BeginGroup, context) {
       for (const other of others) {
         const { outcome } = await at(other, context, async (_server, { state, isBusy }) =>
           state === 'offline' && !isBusy ? done : moved('it is in a group'),
@@ -87,7 +98,7 @@ export function mysqlSteps(
         // A worker may have been cut off in the middle.
         if (said.state !== 'offline' && !said.isBeginning) return moved('it is in a group by now');
         if (said.state === 'offline' && said.has !== has) return moved('it has other data by now');
-        await server.begin();
+        await server.begin(isMultiPrimary);
         return done;
       });
     },
@@ -100,7 +111,7 @@ export function mysqlSteps(
           if (state !== 'offline' || isBusy) return moved('it joins already');
           const extra = await leader.lacks(has ?? '');
           if (extra !== '') throw mysqlError('MYSQL_DIVERGED', `${args.name}: ${extra}`);
-          await server.join(seeds, has === '');
+          await server.join(seeds, has === '', leading.isMultiPrimary);
           return done;
         });
       }),
@@ -117,6 +128,14 @@ export function mysqlSteps(
       at(args, context, async (server, { isPrimary }) => {
         if (!isPrimary) return moved('it does not lead any more');
         await server.handOver(heir.id);
+        return done;
+      }),
+
+    changeMode: ({ isMultiPrimary, ...args }: ChangeMode, context) =>
+      at(args, context, async (server, said) => {
+        if (!said.isPrimary) return moved('it does not lead any more');
+        if (said.isMultiPrimary === isMultiPrimary) return { outcome: 'nothing', detail: 'it is so already' };
+        await server.changeMode(isMultiPrimary);
         return done;
       }),
 

@@ -9,6 +9,7 @@ import { certificateFiles, clientFiles } from '../tls.ts';
 import type { World } from '../world.ts';
 import type { LogJob } from './job.ts';
 import { jobPod } from './pod.ts';
+import { isoSeconds } from './time-name.ts';
 
 /**
  * A pod of the cluster's own keeps its log, where the spec asks for that: so a Restore can go back to any moment. The pod sees to all
@@ -107,5 +108,3 @@ export function continuouslyKept(world: World): Condition[] {
     ? [condition('Complete', `${since}: a Restore can go back to any moment after the first backup since`)]
     : [condition('NoBackup', `${since}, and a backup from after that is still to come`)];
 }
-
-const isoSeconds = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19)}Z`;

@@ -59,6 +59,8 @@ export const takeJob = backupSource.extend({
   /** Of files: each has its revision and time behind the name, so that none replaces another. */
   isDated: z.literal(true).optional(),
   timeoutSeconds: z.number().optional(),
+  /** Only these are copied, see `databases` of `Copying`. */
+  databases: z.array(z.string()).optional(),
 });
 
 export type TakeJob = z.infer<typeof takeJob>;
@@ -70,6 +72,14 @@ export const verifyJob = backupSource.extend({
 });
 
 export type VerifyJob = z.infer<typeof verifyJob>;
+
+/** Of a pod that reads a backup of some databases, and loads it into a cluster that runs if it is whole. */
+export const loadJob = verifyJob.extend({
+  /** The host leads to the member where clients write. */
+  into: z.object({ engine: z.string(), host: z.string() }),
+});
+
+export type LoadJob = z.infer<typeof loadJob>;
 
 /** Of a pod that reads all that the members of a cluster have, and keeps nothing of it. */
 export const readJob = takeJob.pick({ engine: true, hosts: true, tls: true });

@@ -9,7 +9,7 @@ import type { BackupNotes } from './notes.ts';
 import { jobPod } from './pod.ts';
 import { type BackupSpec, type BackupState, backupResource } from './resource.ts';
 import { sizeText } from './size.ts';
-import { timeName } from './time-name.ts';
+import { isoSeconds, timeName } from './time-name.ts';
 
 export const engineName = 'backup';
 
@@ -237,7 +237,8 @@ function closing(facts: BackupFacts, notes: BackupNotes, why: string): Plan {
   const { at = '', complete } = notes.ended ?? {};
   const folders = complete?.deleted ?? [];
   const steps: Step[] = [];
-  if (cluster?.uid) {
+  // A file of the database's own tools is no backup of the cluster that a drill could take.
+  if (cluster?.uid && !notes.fileOf) {
     const { kind, name: subject, uid } = cluster;
     const last = { name, at, isComplete: complete !== undefined, message: end.message };
     const args: TellCluster = { kind, name: subject, uid, of: 'backup', last };
@@ -312,5 +313,3 @@ function note(
   const args: RecordNotes<BackupNotes> = { uid, resourceVersion, notes };
   return { step: 'recordNotes', why, args };
 }
-
-const isoSeconds = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19)}Z`;

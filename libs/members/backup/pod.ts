@@ -7,6 +7,7 @@ import {
   type FetchJob,
   folders,
   jobVariable,
+  type LoadJob,
   type LogJob,
   progressPort,
   type ReadJob,
@@ -26,8 +27,8 @@ export interface JobPod {
   metadata: ObjectMeta;
   image: string;
   /** What is done, see services/backup. */
-  command: 'take' | 'verify' | 'reach' | 'read' | 'log';
-  job: TakeJob | VerifyJob | ReadJob | LogJob;
+  command: 'take' | 'verify' | 'reach' | 'load' | 'read' | 'log';
+  job: TakeJob | VerifyJob | LoadJob | ReadJob | LogJob;
   place: BackupPlace;
   /** Empty where it has no resource. */
   clusterName: string;

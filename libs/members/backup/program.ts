@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { finished, type Readable } from 'node:stream';
 import { folders } from './job.ts';
 
 /** What a program is told here is in no list of processes. */
@@ -13,23 +14,28 @@ const mostWords = 1000;
 
 /**
  * What a program writes that was brought from the database's own image. Its own loader starts it, with its own libraries: those
- * of our image may be too old for it. `settings` are in their file while it runs. It throws where the program fails.
+ * of our image may be too old for it. `settings` are in their file while it runs. It throws where the program fails,
+ * or its `input` does.
  */
 export async function* outputOf(
   program: string,
   args: string[],
   settings: string,
   signal: AbortSignal,
+  input?: Readable,
 ): AsyncGenerator<Buffer> {
   const folder = folders.program;
   const loader = readdirSync(folder).find((name) => /^ld-.*\.so/.test(name));
   if (loader === undefined) throw new Error(`there is no ${program} in ${folder}`);
   const own = ['--library-path', folder, join(folder, program)];
   await writeFile(settingsFile, settings, { mode: 0o600 });
-  const running = spawn(join(folder, loader), [...own, ...args], {
-    signal,
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
+  const running = spawn(join(folder, loader), [...own, ...args], { signal });
+  // One that ends before it has read all says why by itself.
+  running.stdin.on('error', () => undefined);
+  // It must not take a part of its input for all of it.
+  if (input) finished(input, (error) => error && running.kill('SIGKILL'));
+  if (input) input.pipe(running.stdin);
+  else running.stdin.end();
   const ended = once(running, 'close');
   ended.catch(() => undefined);
   let words = '';
@@ -39,9 +45,11 @@ export async function* outputOf(
   try {
     yield* running.stdout;
     const [code] = await ended;
+    if (input?.errored) throw input.errored;
     if (code !== 0) throw new Error(`${program} has failed: ${words.trim()}`);
   } finally {
     running.kill();
+    input?.destroy();
     await rm(settingsFile);
   }
 }

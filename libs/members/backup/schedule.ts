@@ -3,6 +3,7 @@ import type { Condition, Step } from '../../engine/contract.ts';
 import { digest } from '../../engine/digest.ts';
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
+import type { ClusterName } from '../names.ts';
 import { drillTimeoutMs } from '../restore/drill.ts';
 import { restoreResource } from '../restore/resource.ts';
 import { recordNotes } from '../steps/plan.ts';
@@ -77,7 +78,7 @@ function backupSteps(world: World, backup: ClusterBackup): Step[] | undefined {
   if (!notes || !due) return undefined;
   const { dueMs, isExtra } = due;
   const spec = { cluster: clusterIn(world), keep: backup.keep, ...(isExtra && { extra: true }) };
-  const object = request(world, backupResource, `${cluster.name}-${timeName(dueMs)}`, spec);
+  const object = requestFor(backupResource, cluster, dueMs, spec);
   const why = `a backup is due since ${isoMinutes(dueMs)}`;
   return [
     create('backup', object, why),
@@ -92,7 +93,7 @@ function drillSteps(world: World): Step[] | undefined {
   const dueMs = drillDueMs(world);
   if (!notes || dueMs === undefined || dueMs > nowMs || !lastBackup?.isComplete) return undefined;
   const spec = { backup: lastBackup.name, cluster: { name: `${cluster.name}-drill` }, drill: true };
-  const object = request(world, restoreResource, `${cluster.name}-drill-${timeName(nowMs)}`, spec);
+  const object = requestFor(restoreResource, { ...cluster, ...spec.cluster }, nowMs, spec);
   const why = `it is time to prove that ${lastBackup.name} can be restored`;
   return [
     create('restore', object, why),
@@ -135,11 +136,13 @@ export function nextBackupMs(world: World): number | undefined {
   return times.length === 0 ? undefined : Math.min(...times);
 }
 
-const cronOf = ({ schedule, timeZone }: ClusterBackup): Cron | undefined =>
+type Timing = Pick<ClusterBackup, 'schedule' | 'timeZone'>;
+
+export const cronOf = ({ schedule, timeZone }: Timing): Cron | undefined =>
   schedule === undefined ? undefined : new Cron(schedule, { paused: true, timezone: timeZone });
 
 /** The latest times when a backup was due by then, the last one first. */
-const dueTimesMs = (backup: ClusterBackup, atMs: number): number[] =>
+export const dueTimesMs = (backup: Timing, atMs: number): number[] =>
   (cronOf(backup)?.previousRuns(2, new Date(atMs + 1)) ?? []).map((time) => time.getTime());
 
 const clusterIn = ({ rules, cluster }: World) => ({ kind: rules.resource.kind, name: cluster.name });
@@ -147,14 +150,20 @@ const clusterIn = ({ rules, cluster }: World) => ({ kind: rules.resource.kind, n
 /** The longest name that can stand in a label, by which the pod of a backup is found. */
 const longestName = 63;
 
-/** It belongs to nobody, so that it is still there when the cluster is gone. */
-function request({ cluster }: World, resource: ResourceDefinition, name: string, spec: object): KubeObject {
+/** It is called after who asks and the time. It belongs to nobody, so that it is still there when the cluster is gone. */
+export function requestFor(
+  resource: ResourceDefinition,
+  asker: ClusterName,
+  atMs: number,
+  spec: object,
+): KubeObject {
   const { group, version, kind } = resource;
+  const name = `${asker.name}-${timeName(atMs)}`;
   const short =
     name.length <= longestName ? name : `${name.slice(0, longestName - 9)}-${digest(name).slice(0, 8)}`;
   return {
     ...{ apiVersion: `${group}/${version}`, kind },
-    metadata: { name: short, namespace: cluster.namespace },
+    metadata: { name: short, namespace: asker.namespace },
     spec,
   };
 }

@@ -33,12 +33,14 @@ function isSchedule(schedule: string, timezone = 'UTC'): boolean {
   }
 }
 
+export const schedule = z
+  .string()
+  .refine((text) => isSchedule(text), { error: 'no schedule: write it as cron does, e.g. "0 3 * * *"' });
+
 /** `spec.backup` of a cluster. */
 export const clusterBackup = backupPlace
   .extend({
-    schedule: z
-      .string()
-      .refine((text) => isSchedule(text), { error: 'no schedule: write it as cron does, e.g. "0 3 * * *"' })
+    schedule: schedule
       .optional()
       .describe(
         'When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it, only when somebody creates a Backup.',

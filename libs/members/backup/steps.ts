@@ -1,7 +1,7 @@
 import type { ActContext, Engine, StepAction, StepOutcome } from '../../engine/contract.ts';
 import { isError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
-import { restoreType } from '../restore/resource.ts';
+import type { ResourceType } from '../../kube/object.ts';
 import { following, lastAnnotations, parseOutcome } from './last.ts';
 import { backupNotesOf } from './notes.ts';
 import type { ForgetBackups, TellCluster } from './plan.ts';
@@ -41,20 +41,17 @@ export async function forgetBackups(
   return { outcome: 'done', detail: gone.map(({ metadata }) => metadata.name).join(', ') };
 }
 
-const types = [backupType, restoreType];
-
-/** Makes a Backup or a Restore. Its name is that of the time when it was due, so nobody asks twice. */
-export async function createRequest(
-  { object }: CreateRequest,
-  { kube, signal }: ActContext,
-): Promise<StepOutcome> {
-  const type = types.find((each) => each.kind === object.kind);
-  if (!type) throw new Error(`there is no kind ${object.kind}`);
-  try {
-    const { kind, metadata } = await kube.create(type, object, signal);
-    return { outcome: 'done', object: { kind, name: metadata.name, uid: metadata.uid ?? '' } };
-  } catch (error) {
-    if (!isError(error, 'KUBE_EXISTS')) throw error;
-    return { outcome: 'nothing', detail: 'it has been asked for already' };
-  }
-}
+/** Makes a resource of one of these types. Its name is that of the time when it was due, so nobody asks twice. */
+export const createRequest =
+  (types: ResourceType[]): StepAction =>
+  async ({ object }: CreateRequest, { kube, signal }: ActContext): Promise<StepOutcome> => {
+    const type = types.find((each) => each.kind === object.kind);
+    if (!type) throw new Error(`there is no kind ${object.kind}`);
+    try {
+      const { kind, metadata } = await kube.create(type, object, signal);
+      return { outcome: 'done', object: { kind, name: metadata.name, uid: metadata.uid ?? '' } };
+    } catch (error) {
+      if (!isError(error, 'KUBE_EXISTS')) throw error;
+      return { outcome: 'nothing', detail: 'it has been asked for already' };
+    }
+  };

@@ -8,3 +8,6 @@ export function timeInName(path: string): number {
   const day = date?.replace(/(....)(..)(..)/, '$1-$2-$3');
   return Date.parse(`${day}T${hour}:${minute}:${second}Z`);
 }
+
+/** A time as Kubernetes writes it: `2026-12-17T03:00:00Z`. */
+export const isoSeconds = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19)}Z`;

@@ -88,7 +88,7 @@ export function memberPod<Spec, Start>(
   const restoreAskedAtMs = beginning?.origin.askedAtMs;
   const process = rules.process({ cluster, spec, template, number, name, start, restoreAskedAtMs });
   const { command, restore, variables: own = [], dataFolder, endsWithinSeconds, ...rest } = process;
-  const { secrets = {}, firstStart, takesCommands: _, learnsZone, ...probes } = rest;
+  const { secrets = {}, firstStart, takesCommands: _, learnsZone, hasHostNetwork, ...probes } = rest;
   const told = toldVolume(process);
   const data = { name: 'data', mountPath: dataFolder };
   const folders = Object.entries(secrets).map(([mountPath, secretName], index) => ({
@@ -126,6 +126,8 @@ export function memberPod<Spec, Start>(
       automountServiceAccountToken: false,
       enableServiceLinks: false,
       ...(Object.values(probes).some(isCommand) && { shareProcessNamespace: true }),
+      // Without that policy it would not find the others by their names.
+      ...(hasHostNetwork && { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' }),
       ...(endsWithinSeconds !== undefined && { terminationGracePeriodSeconds: endsWithinSeconds }),
       ...passedOn(template),
       ...affinity(rules, cluster, template),

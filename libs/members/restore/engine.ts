@@ -188,6 +188,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
   return {
     ...planner,
     owned: [resourceTypes.pod],
+    creates: copied.map(({ resource }) => resource),
     async observe(context) {
       const { key, resource } = context;
       const spec = resource?.['spec'] as RestoreSpec | undefined;
@@ -294,11 +295,17 @@ const askedBy = (resource: KubeObject | undefined) => ({
 const isNamed = (origin: Origin, { restoreName }: { restoreName?: string }): boolean =>
   restoreName !== undefined && origin.restoreName === restoreName;
 
-function ownFacts(metadata: ObjectMeta): RestoreFacts['resource'] {
+export function ownFacts(metadata: ObjectMeta): RestoreFacts['resource'] {
   const { name, uid = '', resourceVersion = '', generation = 0, creationTimestamp } = metadata;
-  const { isDone = false, failed, wasBefore } = restoreNotesOf(metadata) ?? {};
+  const { isDone = false, failed, wasBefore, said } = restoreNotesOf(metadata) ?? {};
   const known = { name, uid, resourceVersion, generation, createdAtMs: timeOf(creationTimestamp) };
-  return { ...known, isDone, ...(failed && { failed }), ...(wasBefore && { wasBefore }) };
+  return {
+    ...known,
+    isDone,
+    ...(failed && { failed }),
+    ...(wasBefore && { wasBefore }),
+    ...(said && { said }),
+  };
 }
 
 /** Deletes the drill itself. Kubernetes takes its cluster away, which belongs to it. */

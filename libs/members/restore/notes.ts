@@ -10,6 +10,8 @@ const restoreNotes = z.object({
   isDone: z.literal(true),
   /** Another one of its name has done the same before, and it has done nothing. */
   wasBefore: z.literal(true).optional(),
+  /** What its status says beside that. */
+  said: z.looseObject({}).optional(),
   /** Why its backup did not come into the cluster, and never will: unless somebody corrects the spec, of which this is the generation. */
   failed: z.object({ reason: z.string(), message: z.string(), generation: z.number().optional() }).optional(),
 });
@@ -25,11 +27,12 @@ export function restoreNotesOf({ annotations, generation = 0 }: ObjectMeta): Res
 export function noteEnd(
   { uid, resourceVersion, generation }: { uid: string; resourceVersion: string; generation: number },
   message: string,
-  { failed, wasBefore }: { failed?: { reason: string; message: string }; wasBefore?: true | undefined } = {},
+  { failed, wasBefore, said }: Omit<RestoreNotes, 'isDone'> = {},
 ): Step {
   const notes: RestoreNotes = {
     isDone: true,
     ...(wasBefore && { wasBefore }),
+    ...(said && { said }),
     ...(failed && { failed: { ...failed, generation } }),
   };
   const args: RecordNotes<RestoreNotes> = { uid, resourceVersion, notes };

@@ -24,6 +24,7 @@ export interface RestoreFacts {
     isDone: boolean;
     failed?: RestoreNotes['failed'];
     wasBefore?: true;
+    said?: RestoreNotes['said'];
   } | null;
   source: Answer<Source>;
   /** The cluster of the wanted name; `null`: there is none. */

@@ -1,6 +1,7 @@
 import { labelsOf, type Plan, type Step } from '../../engine/contract.ts';
 import { digest } from '../../engine/digest.ts';
 import type { BackupPodFact } from '../backup/facts.ts';
+import type { LoadJob } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
 import { type JobPod, jobPod, sourceOf } from '../backup/pod.ts';
 import { amountOf } from '../quantity.ts';
@@ -13,7 +14,7 @@ import { failed, waiting } from './status.ts';
 /** Before anything is touched, a pod reads the backup, or looks at least whether its log leads to the wanted moment. Pure. */
 
 /** Of a restore that is there. */
-export type Asked = RestoreFacts & { resource: object };
+export type Asked = Pick<RestoreFacts, 'namespace' | 'resource' | 'pods'> & { resource: object };
 
 /** How long to wait after a failure, in milliseconds. */
 const pauseMs = 10_000;
@@ -21,8 +22,10 @@ const pauseMs = 10_000;
 /** So long a restore may take until its backup is known to be whole, in milliseconds. What clients write after that is not replaced. */
 const longestWaitMs = 24 * 3_600_000;
 
-export interface Verifying extends Pick<JobPod, 'clusterName' | 'imagePullSecrets'> {
-  command: 'verify' | 'reach';
+export interface Verifying extends Pick<JobPod, 'clusterName' | 'imagePullSecrets' | 'program'> {
+  command: 'verify' | 'reach' | 'load';
+  /** Where the same pod then loads it. */
+  into?: LoadJob['into'];
   origin: Origin;
   /** How large the volume of each member is, as the spec says it. */
   size: string | undefined;
@@ -56,7 +59,7 @@ export function verified(
   if (!pod) return plan(verify(facts, wanted, name, asking));
   if (pod.isVerified) return { pod };
   if (isAtWork) {
-    const message = pod.trouble ?? 'the backup is read first';
+    const message = pod.trouble ?? `the backup is read first${wanted.into ? ', and then loaded' : ''}`;
     return plan({ ...waiting('Verifying', message, 'Running'), about: [pod.name] });
   }
   const { message, retryable } = pod.failed ?? {
@@ -84,13 +87,14 @@ function readerName(
 
 function verify(
   { resource, namespace }: Asked,
-  { origin, size, ...wanted }: Omit<Verifying, 'untouched'>,
+  { origin, size, into, ...wanted }: Omit<Verifying, 'untouched'>,
   subject: string,
   asking: Asking,
 ): Plan {
   const roomBytes = amountOf(size ?? '');
   const job = {
     ...sourceOf(origin),
+    ...(into && { into }),
     ...(origin.at !== undefined && roomBytes !== undefined && { roomBytes }),
   };
   const object = jobPod({

@@ -17,18 +17,22 @@ export interface TakeConfig {
 
 /**
  * Gives a member other settings: first its process, by `take`, and then its pod, for every later start. Cut off between the
- * two, the pod still tells that it is to be done.
+ * two, the pod still tells that it is to be done. `take` is told what the pod has had, and may answer another text for it.
  */
 export function takeConfig(
-  take: (ip: string, text: string, signal: AbortSignal) => Promise<void>,
+  take: (ip: string, text: string, signal: AbortSignal, before: string) => Promise<void> | Promise<string>,
 ): StepAction {
   return async ({ name, uid, ip, text, tls }: TakeConfig, context: ActContext): Promise<StepOutcome> => {
     const { key, kube, signal } = context;
     const pod = await kube.get(resourceTypes.pod, key.namespace, name, signal);
     if (pod?.metadata.uid !== uid || pod.metadata.deletionTimestamp !== undefined)
       return { outcome: 'moved', detail: 'the pod is another one by now, or is being deleted' };
-    if (ip !== null) await take(ip, text, signal);
-    const annotations = { [configAnnotation]: text, ...(tls && { [tlsAnnotation]: sortedJson(tls) }) };
+    const before = pod.metadata.annotations?.[configAnnotation] ?? '';
+    const taken = ip === null ? undefined : await take(ip, text, signal, before);
+    const annotations = {
+      [configAnnotation]: taken ?? text,
+      ...(tls && { [tlsAnnotation]: sortedJson(tls) }),
+    };
     return patchSeen('pod', name, { metadata: { uid, annotations } }, context);
   };
 }

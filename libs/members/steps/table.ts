@@ -1,5 +1,7 @@
 import type { StepAction } from '../../engine/contract.ts';
+import { backupType } from '../backup/resource.ts';
 import { createRequest } from '../backup/steps.ts';
+import { restoreType } from '../restore/resource.ts';
 import type { Rules } from '../rules.ts';
 import { applyBinding } from './binding.ts';
 import { changeIssuer, issueCertificate } from './certificate.ts';
@@ -23,7 +25,7 @@ export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
   recordNotes: recordNotes(rules.resource),
   applyService: applyObject,
   applyBudget: applyObject,
-  createRequest,
+  createRequest: createRequest([backupType, restoreType]),
   applyBinding: applyBinding(rules),
   createPod: createObject,
   createClaim: createObject,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { type TestContext, test } from 'node:test';
 import type { Decision } from '../../../libs/engine/decision.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/credentials.ts';
@@ -168,10 +168,12 @@ export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean)
   const tell = storyteller();
   for (const [chapter, happens] of Object.entries(chapters)) {
     if (isLeftOut(chapter as Chapter, life, isAlone)) continue;
-    tell(chapter, async () => {
+    tell(chapter, async (t) => {
       const begun = seen.watched.decisions(name).length;
       await happens(cluster);
       await cluster.servesAll();
+      const pausesMs = [...cluster.writers.values()].map((writer) => writer.takePauseMs());
+      t.diagnostic(`the longest pause of writes: ${(Math.max(...pausesMs) / 1000).toFixed(1)} s`);
       await life.also?.[chapter as Chapter]?.(cluster, (step) =>
         doneTo(step, seen.watched.decisions(name).slice(begun)),
       );
@@ -191,13 +193,13 @@ export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean)
 }
 
 /** Tests that are one story. Each may take twenty minutes: six members may get new pods, one after another, beside other lives. */
-export function storyteller(): (what: string, tell: () => Promise<void>) => void {
+export function storyteller(): (what: string, tell: (t: TestContext) => Promise<void>) => void {
   let isOver = false;
   return (what, tell) =>
     void test(what, { timeout: 1_200_000 }, async (t) => {
       if (isOver) return t.skip('a chapter before it failed');
       isOver = true;
-      await tell();
+      await tell(t);
       isOver = false;
     });
 }

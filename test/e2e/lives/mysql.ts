@@ -11,7 +11,7 @@ const password = 'known to the test';
 const name = 'mysql-life';
 
 /** So that several members fit on a small machine. */
-const settings = `[mysqld]
+export const settings = `[mysqld]
 performance_schema=OFF
 innodb_buffer_pool_size=32M
 `;

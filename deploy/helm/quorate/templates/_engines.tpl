@@ -7,7 +7,7 @@
   resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
   verbs: [list, watch]
 - apiGroups: [mysql.oracle.com]
-  resources: [mysqlclusters]
+  resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
   verbs: [list, watch]
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims, services]
@@ -20,7 +20,7 @@
 # To see at the start that its kinds are installed, in a version that says all it needs.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com]
+  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com]
   verbs: [get]
 {{- end }}
 {{- define "quorate.worker.engineRules" }}
@@ -31,7 +31,7 @@
   resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
   verbs: [get, list, patch]
 - apiGroups: [mysql.oracle.com]
-  resources: [mysqlclusters]
+  resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
   verbs: [get, list, patch]
 # Clusters that begin with a backup, and what clusters ask for by a schedule.
 - apiGroups: [etcd.database.coreos.com]
@@ -43,7 +43,7 @@
   verbs: [create]
 # Clusters that begin with a backup, and what clusters ask for by a schedule.
 - apiGroups: [mysql.oracle.com]
-  resources: [mysqlclusters]
+  resources: [mysqlclusters, mysqlbackups]
   verbs: [create]
 # Of backups whose files were deleted by their age, and of drills that are over.
 - apiGroups: [quorate.io]
@@ -59,7 +59,7 @@
   verbs: [update]
 # Where the API server checks who may block an owner's deletion, as on OpenShift.
 - apiGroups: [mysql.oracle.com]
-  resources: [mysqlclusters/finalizers]
+  resources: [mysqlclusters/finalizers, mysqlbackups/finalizers, mysqlbackupschedules/finalizers, mysqlrestores/finalizers]
   verbs: [update]
 - apiGroups: [""]
   resources: [pods, persistentvolumeclaims, services]
@@ -75,6 +75,10 @@
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, get, patch]
+# For settings that a cluster keeps in a ConfigMap, to bring a change to its members.
+- apiGroups: [""]
+  resources: [configmaps]
+  verbs: [get]
 # For clusters whose certificates an issuer of cert-manager makes.
 - apiGroups: [cert-manager.io]
   resources: [certificates]
@@ -92,7 +96,7 @@
   resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
   verbs: [get]
 - apiGroups: [mysql.oracle.com]
-  resources: [mysqlclusters]
+  resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
   verbs: [get]
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters/status, etcdbackups/status, etcdrestores/status]
@@ -101,6 +105,6 @@
   resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status]
   verbs: [patch]
 - apiGroups: [mysql.oracle.com]
-  resources: [mysqlclusters/status]
+  resources: [mysqlclusters/status, mysqlbackups/status, mysqlbackupschedules/status, mysqlrestores/status]
   verbs: [patch]
 {{- end }}

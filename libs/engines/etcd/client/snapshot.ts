@@ -111,11 +111,12 @@ async function* blocksOf(
         counting(keys);
       }
       yield blob;
-      check.update(blob);
+      await check.update(blob);
     }
     // The connection has to stay until then.
     await Promise.allSettled([keys]);
-    if (!check.isWhole()) throw etcdError('ETCD_SNAPSHOT_BROKEN', `${endpoint} sent one that is not whole`);
+    if (!(await check.isWhole()))
+      throw etcdError('ETCD_SNAPSHOT_BROKEN', `${endpoint} sent one that is not whole`);
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof Error && 'code' in error && 'details' in error)) throw error;

@@ -35,7 +35,7 @@ export const forming: Situation<World> = {
       };
     if (!isServing(first.said)) {
       const why = `${name} begins the group`;
-      return { message: why, steps: [...services, beginGroup(first, [], why)], requeueAfterMs: 200 };
+      return { message: why, steps: [...services, beginGroup(world, first, [], why)], requeueAfterMs: 200 };
     }
     const why = `${name} takes writes: the cluster has formed`;
     return {

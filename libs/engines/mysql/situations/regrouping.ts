@@ -106,7 +106,7 @@ function begunAgain(world: World, living: Living[]): Decided | undefined {
   if (best && living.some(isCurrent)) {
     const why = `${best.name} begins the group again: it has all that the others have`;
     const others = living.filter((server) => server !== best);
-    return { message: why, steps: [beginGroup(best, others, why)], requeueAfterMs: 200 };
+    return { message: why, steps: [beginGroup(world, best, others, why)], requeueAfterMs: 200 };
   }
   const names = namesOf(living);
   const blocked: Blocked = best

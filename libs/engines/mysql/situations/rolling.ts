@@ -40,7 +40,7 @@ export const rolling: Situation<World> = {
         const why = `${server.name}: gets other resources, because ${because}`;
         return { message: why, steps: [renew(world, server.pod, renewal, why)], requeueAfterMs: 500 };
       }
-      const heir = server === primary && heirOf(primary, replicas);
+      const heir = server === primary && !primary.said.isMultiPrimary && heirOf(primary, replicas);
       if (heir) {
         const why = `${server.name} hands over to ${heir.name}, because ${because}`;
         return { message: why, steps: [handOver(server, heir, why)], requeueAfterMs: 100 };

@@ -74,15 +74,12 @@ spec:
                   maximum: 4294967286
                   format: int64
                 multiMaster:
-                  description: Only false.
+                  description: Whether every member takes writes. Of two that change the same row at once, one is rolled back.
                   type: boolean
-                  enum:
-                    - false
                 hostNetwork:
-                  description: Only false.
+                  description: Whether members have the network of their nodes. Then each needs a node of its own, with port
+                    3306.
                   type: boolean
-                  enum:
-                    - false
                 nodeSelector:
                   description: Only nodes with these labels run members.
                   type: object
@@ -140,16 +137,18 @@ spec:
                     name:
                       type: string
                       minLength: 1
+                      description: Its name.
                   required:
                     - name
                 config:
-                  description: The ConfigMap that has settings of MySQL, as "my.cnf". Members read it when they start. Give
-                    another name to bring them other settings.
+                  description: The ConfigMap that has settings of MySQL, as "my.cnf". A change of it reaches members while they
+                    run, or by restarts if MySQL needs them. Another name restarts them.
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
+                      description: Its name.
                   required:
                     - name
                 sslSecret:
@@ -159,6 +158,7 @@ spec:
                     name:
                       type: string
                       minLength: 1
+                      description: Its name.
                   required:
                     - name
                 resources:

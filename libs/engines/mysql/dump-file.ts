@@ -1,0 +1,108 @@
+import { lookup } from 'node:dns/promises';
+import { pipeline, Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
+import { createGunzip, createGzip } from 'node:zlib';
+import type { Access, WholeCheck } from '../../engine/copying.ts';
+import { messageOf } from '../../errors/catalogue.ts';
+import { outputOf, settingsFile } from '../../members/backup/program.ts';
+import { clientPort, membersUser } from './begin.ts';
+import { mysqlError } from './errors.ts';
+import { loadingProgram } from './requests/restore.ts';
+
+/** What mysqldump writes, and how the client of MySQL loads it again. */
+
+export const dumpingProgram = 'mysqldump';
+
+/** What one of MySQL's own programs writes that comes to this server. */
+async function* run(program: string, host: string, args: string[], access: Access, input?: Readable) {
+  const { address } = await lookup(host);
+  const settings = ['[client]', `user=${membersUser}`, `password="${access.password ?? ''}"`, ''].join('\n');
+  const coming = [`--defaults-file=${settingsFile}`, `--host=${address}`, `--port=${clientPort}`];
+  const all = [...coming, '--ssl-mode=REQUIRED', '--max-allowed-packet=1G', ...args];
+  yield* outputOf(program, all, settings, access.signal, input);
+}
+
+const dump = (host: string, access: Access, args: string[]): Readable =>
+  Readable.from(
+    run(
+      dumpingProgram,
+      host,
+      ['--single-transaction', '--routines', '--triggers', '--hex-blob', ...args],
+      access,
+    ),
+    { objectMode: false },
+  );
+
+/**
+ * The users are in it, and which transactions it has: whoever begins with it lets others copy all of it, too. With the place in its log,
+ * mysqldump flushes tables on this server alone.
+ */
+export const dumpAll = (host: string, access: Access): Readable =>
+  dump(host, access, ['--all-databases', '--events', '--set-gtid-purged=ON', '--source-data=2']);
+
+/** Whoever reads it hears of a failure. */
+const told = () => undefined;
+
+/** With gzip, for a cluster that runs. Scheduled events are left out: a replica does not know which of them are off. */
+export const dumpDatabases = (host: string, names: string[], access: Access): Readable =>
+  pipeline(dump(host, access, ['--set-gtid-purged=OFF', '--databases', '--', ...names]), createGzip(), told);
+
+/** A file of gzip can be whole while the dump in it is not. mysqldump writes this line when it has all. */
+const lastLine = /\n-- Dump completed[^\n]*\n$/;
+
+export function checkDump(): WholeCheck {
+  const unpacked = createGunzip();
+  let end = '';
+  unpacked.on('data', (block: Buffer) => {
+    end = (end + block.subarray(-100).toString('latin1')).slice(-100);
+  });
+  const isRead = finished(unpacked).then(
+    () => true,
+    () => false,
+  );
+  return {
+    async update(block) {
+      if (unpacked.destroyed || unpacked.write(block)) return;
+      await new Promise<void>((resolve) => {
+        const goOn = () => {
+          unpacked.off('drain', goOn).off('close', goOn);
+          resolve();
+        };
+        unpacked.on('drain', goOn).on('close', goOn);
+      });
+    },
+    async isWhole() {
+      unpacked.end();
+      return (await isRead) && lastLine.test(end);
+    },
+  };
+}
+
+/** The connection (2000 to 2099), an ending server, a lock, a member that leads no more, a group that has rolled back. */
+const passing = /ERROR (20\d\d|1053|1205|1213|1290|1836|3100|3101)\b/;
+
+/**
+ * Runs a file of `dumpDatabases` at this server. Each table in it is dropped and made again, so a load that broke off can be repeated.
+ * Throws MYSQL_REFUSED where it would fail again.
+ */
+export async function loadDatabases(host: string, file: Readable, access: Access): Promise<void> {
+  // No command of the client in the file counts; and of two loads, one waits for the other.
+  const args = ['--binary-mode', '--skip-reconnect', "--init-command=DO GET_LOCK('quorate.load', -1)"];
+  try {
+    for await (const _answer of run(
+      loadingProgram,
+      host,
+      args,
+      access,
+      pipeline(file, createGunzip(), told),
+    ));
+  } catch (error) {
+    access.signal.throwIfAborted();
+    const words = messageOf(error);
+    const isRefused = /ERROR \d+/.test(words) && !passing.test(words);
+    throw mysqlError(
+      isRefused ? 'MYSQL_REFUSED' : 'MYSQL_UNREACHABLE',
+      `some tables may be replaced already: ${words}`,
+    );
+  }
+}

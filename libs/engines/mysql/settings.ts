@@ -1,0 +1,88 @@
+import { withoutPassword } from '../../members/password.ts';
+
+/**
+ * The settings in the `my.cnf` of a ConfigMap. A member reads that file whenever it starts. Its pod notes which settings it has, in the form
+ * of `settingsText`, so that a change of the file can be told and brought to the running server. Pure.
+ */
+
+/** What counts unless the file says otherwise. */
+export const defaults = {
+  // By default they stay for 30 days, and fill the volume. Who was away for longer copies all data.
+  binlog_expire_logs_seconds: '259200',
+  // A group takes no writes to tables without a primary key.
+  sql_generate_invisible_primary_key: 'ON',
+};
+
+/** What the start of a member or its group decides. No running server is told of these. */
+const ours = /^(group_replication_|ssl_|(super_)?read_only$|server_id$|gtid_|enforce_gtid_|offline_mode$)/;
+
+const sourceLine = '# from ';
+const restartLine = '# restarts for ';
+
+/** The lines of the file that are for the server, as `name=value`. What only some versions read has its group before its name. */
+export function serverLines(file: string): string[] {
+  let group = 'mysqld';
+  return file.split('\n').flatMap((raw) => {
+    const line = raw.trim();
+    if (line === '' || /^[#;]/.test(line)) return [];
+    if (line.startsWith('!')) return `${line}=`;
+    if (line.startsWith('[')) group = line.slice(1, line.indexOf(']')).trim().toLowerCase();
+    if (line.startsWith('[') || !/^(mysqld(-[\d.]+)?|server)$/.test(group)) return [];
+    const [, name = '', given] = /^([^=#]*)(?:=(.*))?/.exec(line) ?? [];
+    const [, , quoted, plain = ''] = /^\s*(?:(['"])(.*)\1|([^#]*))/.exec(given ?? 'ON') ?? [];
+    const variable = name
+      .trim()
+      .replaceAll('-', '_')
+      .replace(/^loose_/, '');
+    return `${group.includes('-') ? `[${group}]` : ''}${variable}=${quoted ?? plain.trim()}`;
+  });
+}
+
+export const settingsText = (configMap: string, lines: string[]): string =>
+  [`${sourceLine}${configMap}`, ...lines, ''].join('\n');
+
+/** What a pod notes whose server has taken all but these. */
+export const restartingFor = (text: string, names: string[]): string =>
+  names.length === 0 ? text : `${text}${restartLine}${names.join(', ')}\n`;
+
+/** The settings alone, of what a pod notes. */
+export const settingsIn = (text: string): string =>
+  withoutPassword(text).replace(RegExp(`^${restartLine}.*\n`, 'm'), '');
+
+export const sourceOf = (text: string): string | undefined =>
+  text.startsWith(sourceLine) ? text.slice(sourceLine.length, text.indexOf('\n')) : undefined;
+
+/** Whether a running server may be told this text. A pod is bound to the name of its ConfigMap. */
+export const takes = (text: string, before: string): boolean =>
+  sourceOf(text) === sourceOf(before) && !before.includes(`\n${restartLine}`);
+
+/** Each name with all its values: some are given more than once. */
+function valuesIn(text: string): Map<string, string[]> {
+  const values = new Map<string, string[]>();
+  for (const line of text.split('\n').filter((each) => each !== '' && !each.startsWith('#'))) {
+    const name = line.slice(0, line.indexOf('='));
+    values.set(name, [...(values.get(name) ?? []), line.slice(name.length + 1)]);
+  }
+  return values;
+}
+
+export interface SettingsChange {
+  /** By name; `null`: it is MySQL's default again. */
+  values: Record<string, string | null>;
+  /** These are no variables that a running server may be told of. */
+  restartFor: string[];
+}
+
+export function changeBetween(before: string, text: string): SettingsChange {
+  const [had, wanted] = [valuesIn(before), valuesIn(text)];
+  const changed = [...new Set([...had.keys(), ...wanted.keys()])]
+    .filter((name) => had.get(name)?.join('\n') !== wanted.get(name)?.join('\n'))
+    .sort();
+  const isVariable = (name: string) => /^[a-z0-9_]+$/.test(name) && !ours.test(name);
+  const valueFor = (name: string) =>
+    wanted.get(name)?.at(-1) ?? (defaults as Record<string, string>)[name] ?? null;
+  return {
+    values: Object.fromEntries(changed.filter(isVariable).map((name) => [name, valueFor(name)])),
+    restartFor: changed.filter((name) => !isVariable(name)),
+  };
+}

@@ -1,0 +1,71 @@
+import type { Template } from '../../../members/rules.ts';
+import { configTaken, hasEnded, takesConfig } from '../../../members/situations/config.ts';
+import type { World as AnyWorld, Situation } from '../../../members/world.ts';
+import type { World } from '../group.ts';
+import { processOf } from '../plan-steps.ts';
+import type { MysqlSpec } from '../resource.ts';
+import type { MysqlFacts, MysqlSaid } from '../said.ts';
+import { settingsIn, settingsText } from '../settings.ts';
+import type { ChangeMode } from '../steps.ts';
+
+/** Members get what `my.cnf` says, and the group gets the mode that the spec asks for. */
+
+/** With the settings of the ConfigMap. While that cannot be read, members keep those that they have. */
+export function templateOf({ template, spec, facts, pods }: AnyWorld<MysqlSpec, MysqlSaid>): Template {
+  const { settings }: MysqlFacts = facts;
+  if (!spec.config || !template.config) return template;
+  const lines = settings?.ok && settings.value;
+  const text = lines ? settingsText(spec.config.name, lines) : settingsIn(pods[0]?.config ?? '');
+  return { ...template, config: { ...template.config, text: `${text}${template.config.text}` } };
+}
+
+/** No member starts without it, so none is ended. */
+export const settingsMissing: Situation<World> = {
+  reason: 'SettingsMissing',
+  decide({ spec, facts: { settings } }) {
+    if (!settings || (settings.ok && settings.value)) return undefined;
+    if (!settings.ok) return { message: `could not read: ${settings.error}`, requeueAfterMs: 2000 };
+    const evidence = `there is no ConfigMap ${spec.config?.name} with an entry "my.cnf"`;
+    const rule = 'a member starts only with the settings that the spec names';
+    const blocked = { rule, evidence, action: 'create it, or name another one in spec.config' };
+    return { message: evidence, blocked, requeueAfterMs: 2000 };
+  },
+};
+
+/** A pod notes with which settings it was made. So the first ones wait for them. */
+export const settingsAwaited: Situation<World> = {
+  reason: settingsMissing.reason,
+  decide: (world) => (world.pods.length === 0 ? settingsMissing.decide(world) : undefined),
+};
+
+/**
+ * The primary first: the others get the passwords from it. A server says which settings need a restart. Its pod notes that, and takes
+ * nothing more: `rolling` makes it again.
+ */
+export const settingsTaken: Situation<World> = {
+  reason: configTaken.reason,
+  decide(world) {
+    const { primary, facts, template } = world;
+    const isLate =
+      !primary || (primary.pod.config !== template.config?.text && takesConfig(world, primary.pod));
+    return configTaken.decide({
+      ...world,
+      pods: world.pods.filter((pod) =>
+        isLate ? pod === primary?.pod : hasEnded(pod) || facts.members[pod.name]?.ok,
+      ),
+    });
+  },
+};
+
+/** The group changes it while it serves, once all its members are there and of one version. */
+export const modeChanged: Situation<World> = {
+  reason: 'ModeChanged',
+  decide({ spec, primary }) {
+    const isMultiPrimary = spec.multiMaster === true;
+    if (!primary || primary.said.isMultiPrimary === isMultiPrimary) return undefined;
+    const why = `${isMultiPrimary ? 'every member' : `${primary.name} alone`} takes writes, because spec.multiMaster changed`;
+    const args: ChangeMode = { ...processOf(primary), isMultiPrimary };
+    const step = { step: 'changeMode', subject: primary.name, why, args };
+    return { message: why, steps: [step], requeueAfterMs: 500 };
+  },
+};

@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict';
+import { storyteller } from './lives/life.ts';
+import { living } from './lives/living.ts';
+import { mysqlLife, settings } from './lives/mysql.ts';
+import { openStage } from './stage.ts';
+import { containerOf } from './watched.ts';
+
+/** What is changed in `my.cnf` and in `multiMaster` reaches a group that serves, by the least that it takes. */
+
+const seen = await openStage();
+const { stage } = seen;
+const cluster = living(seen, 'settings', mysqlLife);
+const { life, until, pods, rests, servesAll } = cluster;
+const tell = storyteller();
+
+/** What each member answers; nothing of one that does not. */
+const sql = (statement: string) =>
+  Promise.all(
+    pods().map(({ metadata }) =>
+      stage
+        .kubectl('exec', metadata.name, '--', 'mysql', '--defaults-file=/data/client.cnf', '-Ne', statement)
+        .then(
+          (answer) => answer.trim(),
+          () => '',
+        ),
+    ),
+  );
+
+const allSay = (statement: string, wanted: string) =>
+  until(
+    `all answer ${wanted} to ${statement}`,
+    async () => (await sql(statement)).join() === [wanted, wanted, wanted].join(),
+  );
+
+/** No event tells of a ConfigMap. A label on the resource spares the minute until it is read again. */
+async function edit(lines: string): Promise<void> {
+  const data = { 'my.cnf': `${settings}${lines}` };
+  await stage.kubectl('patch', 'configmap', 'mysql-life', '--type=merge', '-p', JSON.stringify({ data }));
+  await stage.kubectl('label', cluster.kind, cluster.name, '--overwrite', `edit=${lines.length}`);
+}
+
+let runs: unknown[] = [];
+
+tell('settings that MySQL takes while it runs restart nobody', async () => {
+  for (const object of life.needs ?? []) await stage.apply(object);
+  await cluster.apply(life.spec);
+  await rests(3);
+  runs = pods().map(containerOf);
+  await edit('max-connections = 77\nsort_buffer_size=1M\nsql_mode="ANSI_QUOTES"\n');
+  await allSay(`SELECT CONCAT_WS(' ', @@max_connections, @@sort_buffer_size)`, '77 1048576');
+  await allSay('SELECT @@sql_mode', 'ANSI_QUOTES');
+  await edit('max_connections=77\n');
+  await allSay('SELECT @@sort_buffer_size', '262144');
+  await rests(3);
+  assert.deepEqual(pods().map(containerOf), runs);
+});
+
+tell('of an edit with a value that MySQL refuses, no member gets anything', async () => {
+  await edit('max_connections=88\nsql_mode=NONSENSE\n');
+  await until('the resource tells why', () =>
+    /NONSENSE/.test(JSON.stringify(cluster.resource()?.['status'])),
+  );
+  await allSay('SELECT @@max_connections', '77');
+  await edit('max_connections=77\n');
+  await rests(3);
+  assert.deepEqual(pods().map(containerOf), runs);
+});
+
+tell('with multiMaster every member takes writes, and nobody restarts for that', async () => {
+  await cluster.patch({ multiMaster: true });
+  await allSay('SELECT @@super_read_only', '0');
+  await allSay(`INSERT INTO life.kept VALUES (UUID(), ''); SELECT 'written'`, 'written');
+  await rests(3);
+  await servesAll();
+  assert.deepEqual(pods().map(containerOf), runs);
+});
+
+tell(
+  'a setting that needs a restart restarts one member after another, and each joins the others again',
+  async () => {
+    await edit('max_connections=77\nback_log=99\n');
+    await cluster.oneByOne('is another one', (pod) => !runs.includes(containerOf(pod)));
+    await rests(3);
+    await allSay('SELECT CONCAT(@@back_log, @@super_read_only)', '990');
+    await servesAll();
+  },
+);
+
+tell('without multiMaster, one member takes writes again', async () => {
+  await cluster.patch({ multiMaster: false });
+  await until('two take none', async () => (await sql('SELECT @@super_read_only')).sort().join() === '0,1,1');
+  await rests(3);
+  await cluster.finish();
+});
