@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Engine } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
+import { configAnnotation } from '../../members/objects/pod.ts';
 import { simulatedNode } from '../../members/simulate/node.ts';
 import { storyWith } from '../../members/testing/story.ts';
 import { mysqlBy } from './index.ts';
@@ -70,6 +71,17 @@ test('a setting that needs a restart costs each member one, and clients one hand
     return reason === 'Healthy';
   });
   assert.deepEqual(done, ['deletePod', 'deletePod', 'handOver', 'deletePod']);
+});
+
+test('pods that do not note their settings yet are not restarted for them', async () => {
+  const story = begin();
+  story.write('performance_schema=OFF');
+  await story.settle();
+  const uids = story.uids();
+  for (const { metadata } of story.pods())
+    Object.assign(metadata.annotations ?? {}, { [configAnnotation]: '' });
+  await story.settle();
+  assert.deepEqual(story.uids(), uids);
 });
 
 test('without its ConfigMap no member is made, and none that runs is ended or changed', async () => {

@@ -49,12 +49,12 @@ export const restartingFor = (text: string, names: string[]): string =>
 export const settingsIn = (text: string): string =>
   withoutPassword(text).replace(RegExp(`^${restartLine}.*\n`, 'm'), '');
 
-export const sourceOf = (text: string): string | undefined =>
+const sourceOf = (text: string): string | undefined =>
   text.startsWith(sourceLine) ? text.slice(sourceLine.length, text.indexOf('\n')) : undefined;
 
 /** Whether a running server may be told this text. A pod is bound to the name of its ConfigMap. */
 export const takes = (text: string, before: string): boolean =>
-  sourceOf(text) === sourceOf(before) && !before.includes(`\n${restartLine}`);
+  (sourceOf(before) ?? sourceOf(text)) === sourceOf(text) && !before.includes(`\n${restartLine}`);
 
 /** Each name with all its values: some are given more than once. */
 function valuesIn(text: string): Map<string, string[]> {
@@ -73,7 +73,9 @@ export interface SettingsChange {
   restartFor: string[];
 }
 
+/** A pod that notes no ConfigMap is made again to get one. Or an earlier Quorate has made it, and it has read the file when it started. */
 export function changeBetween(before: string, text: string): SettingsChange {
+  if (sourceOf(before) === undefined) return { values: {}, restartFor: [] };
   const [had, wanted] = [valuesIn(before), valuesIn(text)];
   const changed = [...new Set([...had.keys(), ...wanted.keys()])]
     .filter((name) => had.get(name)?.join('\n') !== wanted.get(name)?.join('\n'))
