@@ -125,10 +125,11 @@ function plan(spec: MysqlBackupSpec | undefined, facts: BackupFacts, nowMs: numb
     job: { ...file, databases },
     notes: { ...file, said: { timeStarted } },
   });
+  const { state, location, completedAt: timeCompleted } = planned.status ?? { conditions: [] };
   const status = {
     conditions: conditionsOf(planned),
     ...(notes && { timeStarted }),
-    ...(notes?.ended?.complete && { outcome: { location: notes.folder }, timeCompleted: notes.ended.at }),
+    ...(state === 'Complete' && { outcome: { location }, timeCompleted }),
   };
   return { ...planned, status };
 }

@@ -74,7 +74,8 @@ test('a Backup is a plain file, and the cluster does not count it as one of its 
   assert.deepEqual(holding(await pass(backup, 'once', at('03:00:00'))), ['Scheduled', 'Running']);
   assert.doesNotMatch(JSON.stringify(jobs()), /encryption/);
   end('Succeeded', taken);
-  const { steps } = await pass(backup, 'once', at('03:06:00'));
+  const { steps, status } = await pass(backup, 'once', at('03:06:00'));
+  assert.ok(status?.['outcome'], 'whoever hears that it is complete finds its location');
   assert.deepEqual(
     steps.map(({ step }) => step),
     ['recordNotes'],
