@@ -50,7 +50,7 @@ export function agentNode(kubectl: Kubectl): Node {
           `${change} OUTPUT ! -o lo -j DROP`,
           'COMMIT',
         ];
-        const restore = 'nsenter --target 1 --mount --net=/proc/$pid/ns/net iptables-restore --noflush';
+        const restore = 'nsenter --net=/proc/$pid/ns/net chroot /node iptables-restore --noflush';
         // The node's own program, in the network of the pod. Any of its processes may just have ended.
         const commands = `for pid in $pids; do echo '${rules.join('\n')}' | ${restore} && exit; done; exit 1`;
         await onNode(nodeNameOf(pod), [pod], commands);
@@ -81,8 +81,10 @@ function agentPod(name: string, nodeName: string): object {
           // Ends with its pod at once, which `sleep` as a first process would not.
           command: ['sh', '-c', 'trap exit TERM; sleep infinity & wait'],
           securityContext: { privileged: true, runAsUser: 0 },
+          volumeMounts: [{ name: 'node', mountPath: '/node', readOnly: true }],
         },
       ],
+      volumes: [{ name: 'node', hostPath: { path: '/' } }],
     },
   };
 }

@@ -78,7 +78,7 @@ for (let round = 1; round <= rounds; round++) {
     const stopWriting = writeBeside(old, prefix);
     await until(
       'the client beside the primary writes',
-      async () => (await keysAt(old, `${prefix}/`))?.length,
+      async () => ((await keysAt(old, `${prefix}/`)) ?? []).length >= 5,
     );
     await passes(beforeMs);
 
