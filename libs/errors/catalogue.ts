@@ -199,6 +199,11 @@ export const catalogue = {
     'the store has no such object',
     'Choose a backup that is still there; somebody else may have deleted this one.',
   ),
+  RESTORE_TOO_LATE: entry(
+    false,
+    'a restore has waited for more than a day, and replaces nothing any more',
+    'To go back all the same, create another one.',
+  ),
   LOG_INTERRUPTED: entry(
     true,
     'a part of what was written is gone before it could be kept',

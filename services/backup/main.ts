@@ -86,6 +86,8 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
     const [copying, place] = await Promise.all([copyingOf(job.into.engine), placeOf(job)]);
     const { load } = databasesOf(copying, job.into.engine);
     await verifyBackup({ ...place, job, file: copying.file, signal });
+    if (Date.now() > job.notAfterMs)
+      throw new QuorateError('RESTORE_TOO_LATE', `it was due by ${new Date(job.notAfterMs).toISOString()}`);
     await load(job.into.host, await place.store.read(job.folder, signal), accessFor({}, signal));
     return { isWhole: true } satisfies z.infer<typeof verified>;
   }

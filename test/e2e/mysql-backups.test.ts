@@ -79,7 +79,7 @@ describe('the kinds of Oracle’s operator', { skip }, () => {
 
   tell('a file whose dump is not whole touches nothing', async () => {
     // As the archived operator has left its backups: only their status says where they are.
-    const half = gzipSync(dump.slice(0, dump.indexOf('INSERT INTO')));
+    const half = gzipSync(dump.slice(0, dump.indexOf('REPLACE INTO')));
     await store.write('half.sql.gz', Readable.from([half]), AbortSignal.timeout(10_000));
     await apply('Backup', 'earlier', { scheduledMember: 'mysql-0' });
     const status = JSON.stringify({ status: { outcome: { location: 'quorate/half.sql.gz' } } });

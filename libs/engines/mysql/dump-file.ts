@@ -43,9 +43,16 @@ export const dumpAll = (host: string, access: Access): Readable =>
 /** Whoever reads it hears of a failure. */
 const told = () => undefined;
 
-/** With gzip, for a cluster that runs. Scheduled events are left out: a replica does not know which of them are off. */
+/**
+ * With gzip, for a cluster that runs. Scheduled events are left out: a replica does not know which of them are off.
+ * A client may write a row before it is loaded, which must not end the load.
+ */
 export const dumpDatabases = (host: string, names: string[], access: Access): Readable =>
-  pipeline(dump(host, access, ['--set-gtid-purged=OFF', '--databases', '--', ...names]), createGzip(), told);
+  pipeline(
+    dump(host, access, ['--set-gtid-purged=OFF', '--replace', '--databases', '--', ...names]),
+    createGzip(),
+    told,
+  );
 
 /** A file of gzip can be whole while the dump in it is not. mysqldump writes this line when it has all. */
 const lastLine = /\n-- Dump completed[^\n]*\n$/;
@@ -99,10 +106,13 @@ export async function loadDatabases(host: string, file: Readable, access: Access
   } catch (error) {
     access.signal.throwIfAborted();
     const words = messageOf(error);
-    const isRefused = /ERROR \d+/.test(words) && !passing.test(words);
+    const [refusal] = passing.test(words) ? [] : (/ERROR \d+[^:]*/.exec(words) ?? []);
+    // MySQL quotes rows, which belong into no status and no record.
+    if (refusal) console.error(words);
+    const why = refusal ? `${refusal}, see the log of the pod` : words;
     throw mysqlError(
-      isRefused ? 'MYSQL_REFUSED' : 'MYSQL_UNREACHABLE',
-      `some tables may be replaced already: ${words}`,
+      refusal ? 'MYSQL_REFUSED' : 'MYSQL_UNREACHABLE',
+      `some tables may be replaced already: ${why}`,
     );
   }
 }

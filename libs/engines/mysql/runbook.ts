@@ -40,6 +40,7 @@ import {
   settingsMissing,
   settingsTaken,
   templateOf,
+  withSettings,
 } from './situations/settings.ts';
 import { statusOf } from './status.ts';
 
@@ -113,14 +114,14 @@ const runbook: Situation<World>[] = [
     groupLost,
     groupsApart,
     returning,
-    correctingDown,
+    withSettings(correctingDown),
     versionProven,
     growing,
     joining,
     leaving,
   ]),
-  ...kept([settingsTaken, passwordChanging, usersChanged, unready]),
-  ...kept([settingsMissing, rolling, modeChanged, versionRefused, well]),
+  ...kept([usersChanged, settingsTaken, passwordChanging]),
+  ...kept([settingsMissing, unready, rolling, modeChanged, versionRefused, well]),
 ];
 
 const saidVersion = RegExp(`${neededVersion}([0-9.]+)`);

@@ -73,6 +73,21 @@ test('a setting that needs a restart costs each member one, and clients one hand
   assert.deepEqual(done, ['deletePod', 'deletePod', 'handOver', 'deletePod']);
 });
 
+test('an edit that is taken back before the first restart costs none', async () => {
+  const story = begin();
+  story.write('performance_schema=OFF');
+  await story.settle();
+  const uids = story.uids();
+  story.write('performance_schema=ON');
+  await story.until(
+    'all are to restart',
+    () => JSON.stringify(story.pods()).split('# restarts for').length === 4,
+  );
+  story.write('performance_schema=OFF');
+  await story.settle();
+  assert.deepEqual(story.uids(), uids);
+});
+
 test('pods that do not note their settings yet are not restarted for them', async () => {
   const story = begin();
   story.write('performance_schema=OFF');

@@ -1,3 +1,4 @@
+import { digest } from '../../engine/digest.ts';
 import { withoutPassword } from '../../members/password.ts';
 
 /**
@@ -41,9 +42,20 @@ export function serverLines(file: string): string[] {
 export const settingsText = (configMap: string, lines: string[]): string =>
   [`${sourceLine}${configMap}`, ...lines, ''].join('\n');
 
-/** What a pod notes whose server has taken all but these. */
-export const restartingFor = (text: string, names: string[]): string =>
-  names.length === 0 ? text : `${text}${restartLine}${names.join(', ')}\n`;
+const linesOf = (text: string): string[] => text.split('\n').filter((line) => line !== '');
+
+const nameIn = (line: string): string => line.slice(0, line.indexOf('='));
+
+/**
+ * What a pod notes whose server has taken all of the text but these. It has them as before, and restarts for that very text: an edit that is
+ * taken back costs no restart.
+ */
+export function takenBut(names: string[], text: string, before: string): string {
+  if (names.length === 0) return text;
+  const isKept = (line: string) => !line.startsWith('#') && names.includes(nameIn(line));
+  const lines = [...linesOf(text).filter((line) => !isKept(line)), ...linesOf(before).filter(isKept)];
+  return [...lines, `${restartLine}${digest(text)}: ${names.join(', ')}`, ''].join('\n');
+}
 
 /** The settings alone, of what a pod notes. */
 export const settingsIn = (text: string): string =>
@@ -54,13 +66,14 @@ const sourceOf = (text: string): string | undefined =>
 
 /** Whether a running server may be told this text. A pod is bound to the name of its ConfigMap. */
 export const takes = (text: string, before: string): boolean =>
-  (sourceOf(before) ?? sourceOf(text)) === sourceOf(text) && !before.includes(`\n${restartLine}`);
+  (sourceOf(before) ?? sourceOf(text)) === sourceOf(text) &&
+  !before.includes(`\n${restartLine}${digest(text)}`);
 
 /** Each name with all its values: some are given more than once. */
 function valuesIn(text: string): Map<string, string[]> {
   const values = new Map<string, string[]>();
-  for (const line of text.split('\n').filter((each) => each !== '' && !each.startsWith('#'))) {
-    const name = line.slice(0, line.indexOf('='));
+  for (const line of linesOf(text).filter((each) => !each.startsWith('#'))) {
+    const name = nameIn(line);
     values.set(name, [...(values.get(name) ?? []), line.slice(name.length + 1)]);
   }
   return values;

@@ -8,7 +8,7 @@ import type { Connect, MysqlServer } from './client.ts';
 import { mysqlError } from './errors.ts';
 import { mysqlRules } from './rules.ts';
 import { isAlive, isServing, type ServerFact } from './said.ts';
-import { changeBetween, restartingFor } from './settings.ts';
+import { changeBetween, takenBut } from './settings.ts';
 
 /** Steps on the servers themselves. Each looks at them again before it does anything. */
 
@@ -79,8 +79,9 @@ export function mysqlSteps(
       const { values, restartFor } = changeBetween(before, text);
       const server = connect(ip, { timeoutMs, signal });
       try {
+        const readOnly = await server.setVariables(values);
         if (passwords) await server.takePassword(passwords);
-        return restartingFor(text, [...restartFor, ...(await server.setVariables(values))]);
+        return takenBut([...restartFor, ...readOnly], text, before);
       } finally {
         server.close();
       }

@@ -41,6 +41,8 @@ export interface ClusterFact {
   uid: string;
   /** Where its spec says that its backups are kept. */
   place: BackupPlace | null;
+  /** Its spec says that nothing of it is to be touched. */
+  isPaused?: true;
   /** The names of its members that are ready. */
   hosts: string[];
   /** With what clients come to them, where they speak TLS. */

@@ -77,6 +77,8 @@ export type VerifyJob = z.infer<typeof verifyJob>;
 export const loadJob = verifyJob.extend({
   /** The host leads to the member where clients write. */
   into: z.object({ engine: z.string(), host: z.string() }),
+  /** A pod may wait for weeks for its start. After this it loads nothing, in milliseconds since 1970. */
+  notAfterMs: z.number(),
 });
 
 export type LoadJob = z.infer<typeof loadJob>;

@@ -129,7 +129,7 @@ export async function clusterFact(
     kube.list(resourceTypes.pod, { namespace, labels: labelsOf(key), signal }),
   ]);
   if (!cluster || cluster.metadata.deletionTimestamp !== undefined) return null;
-  const { backup } = (cluster['spec'] ?? {}) as { backup?: unknown };
+  const { backup, paused } = (cluster['spec'] ?? {}) as { backup?: unknown; paused?: boolean };
   const isAsked = (pod: KubeObject) =>
     member === undefined ? isReady(pod) : pod.metadata.name === member && statusOf(pod).phase === 'Running';
   const ready = items.filter((pod) => pod.metadata.labels?.[labels.member] !== undefined && isAsked(pod));
@@ -144,6 +144,7 @@ export async function clusterFact(
   return {
     ...{ engine, kind: resource.kind, name, uid: cluster.metadata.uid ?? '', place, hosts: hosts.sort() },
     ...(tls && { tls }),
+    ...(paused && { isPaused: true }),
     ...pullSecretsOf(ready),
     ...(copying?.program !== undefined && ready[0] && { program: broughtFrom(ready[0], copying.program) }),
   };

@@ -48,7 +48,7 @@ export function verified(
 ): { pod: BackupPodFact } | { plan: Plan } {
   const plan = (decided: Plan) => ({ plan: decided });
   if (!facts.pods.ok) return plan(waiting('Unreadable', facts.pods.error));
-  const name = readerName(wanted, asking);
+  const name = wanted.into ? loaderName(facts.resource) : readerName(wanted, asking);
   const pod = facts.pods.value.find((each) => each.name === name);
   const isAtWork = pod !== undefined && !['Succeeded', 'Failed'].includes(pod.phase);
   const sinceMs = pod?.isVerified ? (pod.endedAtMs ?? 0) : facts.resource.createdAtMs;
@@ -85,6 +85,10 @@ function readerName(
   return `${clusterName}-verify-${digest(what).slice(0, 8)}`;
 }
 
+/** What a pod has loaded counts for the very request that made it, as that was then. */
+export const loaderName = ({ name, uid, generation }: Asked['resource']): string =>
+  `${name}-load-${digest([uid, generation]).slice(0, 8)}`;
+
 function verify(
   { resource, namespace }: Asked,
   { origin, size, into, ...wanted }: Omit<Verifying, 'untouched'>,
@@ -94,7 +98,7 @@ function verify(
   const roomBytes = amountOf(size ?? '');
   const job = {
     ...sourceOf(origin),
-    ...(into && { into }),
+    ...(into && { into, notAfterMs: resource.createdAtMs + longestWaitMs }),
     ...(origin.at !== undefined && roomBytes !== undefined && { roomBytes }),
   };
   const object = jobPod({

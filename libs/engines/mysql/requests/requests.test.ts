@@ -57,7 +57,7 @@ function world() {
     for (const pod of jobs()) pod['status'] = { phase, containerStatuses: [{ state: { terminated } }] };
   };
   const backups = () => kube.kept(resourceTypeOf(backup.resource)).map(({ metadata }) => metadata.name);
-  return { put, pass, jobs, end, backups };
+  return { kube, put, pass, jobs, end, backups };
 }
 
 const holding = ({ status }: Plan) =>
@@ -124,6 +124,31 @@ test('what the archived operator has begun is not done again, and its backups ca
   );
 });
 
+test('a Restore waits while its cluster is paused, and loads nothing beside what it began before a correction', async () => {
+  const { kube, put, pass, jobs } = world();
+  const [cluster] = kube.kept(resourceTypeOf(mysql.resource));
+  const pause = (paused: boolean) => Object.assign(cluster?.['spec'] ?? {}, { paused });
+  put(
+    backup,
+    'old',
+    { ...backupSpec(), scheduledMember: 'a' },
+    { status: { outcome: { location: 'old.sql.gz' } } },
+  );
+  put(restore, 'back', { cluster: { name: 'shop' }, backup: { name: 'old' } });
+  const reason = async () => (await pass(restore, 'back', at('03:00:00'))).reason;
+  pause(true);
+  assert.equal(await reason(), 'Paused');
+  pause(false);
+  assert.equal(await reason(), 'Verifying');
+  assert.match(JSON.stringify(jobs()), RegExp(`notAfterMs..:${Date.parse(createdAt) + 24 * 3_600_000}`));
+  for (const { metadata } of kube.kept(resourceTypeOf(restore.resource))) metadata.generation = 2;
+  assert.equal(await reason(), 'Correcting');
+  assert.deepEqual(
+    jobs().filter(({ metadata }) => !metadata.deletionTimestamp),
+    [],
+  );
+});
+
 test('a Restore that has waited for a day touches nothing any more', async () => {
   const { put, pass, jobs } = world();
   put(
@@ -143,6 +168,7 @@ test('a schedule creates one backup for each time, and none beside one that has 
   assert.equal((await pass(schedule, 'hourly', at('02:31:00'))).dueAtMs, at('03:00:00'));
   for (const time of ['03:00:00', '03:00:01', '05:10:00']) await pass(schedule, 'hourly', at(time));
   assert.deepEqual(backups(), ['hourly-20261225-030000']);
+  assert.equal((await pass(schedule, 'hourly', at('05:10:00'))).status?.conditions[0]?.reason, 'Overdue');
 
   await pass(backup, 'hourly-20261225-030000', at('05:10:00'));
   end('Failed', { code: 'STORE_MISSING', message: 'no such bucket', retryable: false });

@@ -1,14 +1,14 @@
 import { z } from 'zod';
-import type { Answer, Plan, ResourceDefinition } from '../../../engine/contract.ts';
+import type { Answer, Plan, ResourceDefinition, Step } from '../../../engine/contract.ts';
 import { observedStatus } from '../../../engine/status.ts';
-import type { ClusterFact } from '../../../members/backup/facts.ts';
+import type { BackupPodFact, ClusterFact } from '../../../members/backup/facts.ts';
 import type { Origin } from '../../../members/backup/origin.ts';
 import { isoSeconds } from '../../../members/backup/time-name.ts';
 import { roleServiceName } from '../../../members/names.ts';
 import { noteEnd } from '../../../members/restore/notes.ts';
 import type { RestoreFacts } from '../../../members/restore/plan.ts';
 import { blocked, failed, served, waiting } from '../../../members/restore/status.ts';
-import { type Asked, deletePod, verified } from '../../../members/restore/verify.ts';
+import { type Asked, deletePod, loaderName, verified } from '../../../members/restore/verify.ts';
 import { named, oracleApi } from '../resource.ts';
 import { roles } from '../rules.ts';
 import { conditionsOf, leftAlone, scheduledMember, times } from './progress.ts';
@@ -70,9 +70,18 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
   if (!pods.ok) return waiting('Unreadable', pods.error);
   // The pod that has failed stays, with its log.
   if (resource.failed) return failed(resource.failed);
-  if (resource.isDone) {
-    const left = pods.value.filter(({ deleting }) => !deleting);
-    return { ...served(done), steps: left.map((pod) => deletePod(pod, 'it has done its work')) };
+  if (resource.isDone) return { ...served(done), steps: deletePods(pods.value, 'it has done its work') };
+  // Whoever hears that it is complete writes again. Until that is noted, a pod that is lost would load it once more.
+  const closing = ({ createdAtMs, endedAtMs }: BackupPodFact): Plan => {
+    const said = { timeStarted: isoSeconds(createdAtMs), timeCompleted: isoSeconds(endedAtMs ?? nowMs) };
+    return { ...waiting('Loaded', done, 'Running'), steps: [noteEnd(resource, done, { said })] };
+  };
+  const own = pods.value.find((pod) => pod.name === loaderName(resource));
+  if (own?.isVerified) return closing(own);
+  const earlier = pods.value.filter((pod) => pod !== own);
+  if (earlier.length > 0) {
+    const why = 'the spec was corrected, so what it had begun ends first';
+    return { ...waiting('Correcting', why), steps: deletePods(earlier, why) };
   }
   if (!backup.ok) return waiting('Unreadable', backup.error);
   if (!cluster.ok) return waiting('Unreadable', cluster.error);
@@ -80,7 +89,8 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
   if ('missing' in backup.value)
     return blocked('NoBackup', 'only a whole backup is loaded', backup.value.missing, backup.value.action);
   if (!cluster.value) return waiting('NoCluster', `there is no Cluster ${name} here`);
-  const { engine, program, imagePullSecrets } = cluster.value;
+  const { engine, program, imagePullSecrets, isPaused } = cluster.value;
+  if (isPaused && !own) return waiting('Paused', `${name} is paused`);
   if (!program) return waiting('NoMember', `no member of ${name} is ready`);
   const found = verified(
     facts,
@@ -93,12 +103,11 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
     nowMs,
     asking,
   );
-  if ('plan' in found) return found.plan;
-  const { createdAtMs, endedAtMs } = found.pod;
-  const said = { timeStarted: isoSeconds(createdAtMs), timeCompleted: isoSeconds(endedAtMs ?? nowMs) };
-  // Whoever hears that it is complete writes again. Until it is noted, a pod that is lost would load it once more.
-  return { ...waiting('Loaded', done, 'Running'), steps: [noteEnd(resource, done, { said })] };
+  return 'plan' in found ? found.plan : closing(found.pod);
 }
+
+const deletePods = (pods: BackupPodFact[], why: string): Step[] =>
+  pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, why));
 
 /** Raise the version with every change of what is decided for the same facts. */
 export const planner = { name: asking.engine, version: 1, resource: mysqlRestoreResource, plan };

@@ -67,14 +67,14 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
   if (!last.ok)
     return { reason: 'Unreadable', message: last.error, steps: [], status: undefined, requeueAfterMs: 1000 };
   const { uid, resourceVersion, generation, createdAtMs, notes } = resource;
-  const status = statusOf(notes, last.value);
+  const timing = { schedule: spec.schedule, timeZone: 'UTC' };
+  const [dueMs = 0] = dueTimesMs(timing, nowMs);
+  const status = statusOf(notes, last.value, dueMs);
   // Were more created while a cluster is away, they would all copy it at once when it is back. One of a mistyped spec may wait for ever.
   if (last.value?.hasEnded === false && notes?.generation === generation) {
     const message = `${notes.name} has not ended yet: no other backup begins beside it`;
     return { reason: 'BackupUnderWay', message, steps: [], status, requeueAfterMs: askAgainMs };
   }
-  const timing = { schedule: spec.schedule, timeZone: 'UTC' };
-  const [dueMs = 0] = dueTimesMs(timing, nowMs);
   if (dueMs <= (notes?.dueMs ?? createdAtMs)) {
     const dueAtMs = cronOf(timing)?.nextRun(new Date(nowMs))?.getTime();
     if (dueAtMs === undefined) return { reason: 'NotDue', message: 'no more is due', steps: [], status };
@@ -95,13 +95,19 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
   };
 }
 
-function statusOf(notes: Notes | null, last: { hasEnded: boolean; failure?: string } | null): Plan['status'] {
+function statusOf(
+  notes: Notes | null,
+  last: { hasEnded: boolean; failure?: string } | null,
+  dueMs: number,
+): Plan['status'] {
   const said = (status: 'True' | 'False' | 'Unknown', reason: string, message: string) => ({
     conditions: [{ type: 'BackedUp', status, reason, message }],
     ...(notes && { lastBackup: isoSeconds(notes.dueMs) }),
   });
   if (!notes) return said('False', 'NoneYet', 'the first backup is still to come');
   if (!last) return said('Unknown', 'Deleted', `${notes.name} was deleted`);
+  if (!last.hasEnded && dueMs > notes.dueMs)
+    return said('False', 'Overdue', `${notes.name} has still not ended, and the next one is due`);
   if (!last.hasEnded) return said('Unknown', 'UnderWay', `${notes.name} has not ended yet`);
   return last.failure === undefined
     ? said('True', 'Complete', `${notes.name} is complete`)

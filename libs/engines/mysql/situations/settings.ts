@@ -32,6 +32,12 @@ export const settingsMissing: Situation<World> = {
   },
 };
 
+/** While they are missing, a member that is made again would not start. */
+export const withSettings = ({ reason, decide }: Situation): Situation<World> => ({
+  reason,
+  decide: (world) => (settingsMissing.decide(world) ? undefined : decide(world)),
+});
+
 /** A pod notes with which settings it was made. So the first ones wait for them. */
 export const settingsAwaited: Situation<World> = {
   reason: settingsMissing.reason,
@@ -39,8 +45,8 @@ export const settingsAwaited: Situation<World> = {
 };
 
 /**
- * The primary first: the others get the passwords from it. A server says which settings need a restart. Its pod notes that, and takes
- * nothing more: `rolling` makes it again.
+ * The primary first: the others get the passwords from it. A server says which settings need a restart. Its pod notes that, and
+ * `rolling` makes it again.
  */
 export const settingsTaken: Situation<World> = {
   reason: configTaken.reason,
