@@ -11,6 +11,6 @@ WORKDIR /app
 USER 65532:65532
 # Code compiled for this very Node and kind of CPU; anywhere else Node does without.
 ENV PATH=/usr/local/bin NODE_COMPILE_CACHE=/app/compiled NODE_COMPILE_CACHE_PORTABLE=1
-# One of services/watcher/main.ts, services/worker/main.ts and services/observer/main.ts is the argument.
+# The argument is services/NAME/main.ts: of the watcher, the worker, the observer, or the operator, which is all three.
 # The chart says the same: docs/performance.md tells what young garbage costs.
 ENTRYPOINT ["node", "--max-semi-space-size=16"]

@@ -78,18 +78,12 @@ async function manifests(): Promise<string> {
   const namespace = {
     apiVersion: 'v1',
     kind: 'Namespace',
-    // All pods are `restricted` but that of NATS, which makes its volume its own.
+    // All containers are `restricted` but the one that makes the volume of NATS its own.
     metadata: { name, labels: { 'pod-security.kubernetes.io/enforce': 'baseline' } },
   };
-  // No one version of a PodDisruptionBudget is known to both Kubernetes 1.20 and 1.25.
-  const set = ['--set', 'podDisruptionBudgets.enabled=false'];
-  const rendered = execFileSync(
-    helm,
-    ['template', name, join(repository, chart), '--namespace', name, ...set],
-    {
-      encoding: 'utf8',
-    },
-  );
+  const rendered = execFileSync(helm, ['template', name, join(repository, chart), '--namespace', name], {
+    encoding: 'utf8',
+  });
   return [
     '# Quorate with NATS and Redis of its own, for a first try: kubectl apply -f quorate.yaml',
     `# Rendered from ${relative(join(repository, 'deploy'), join(repository, chart))} by "npm run generate".`,

@@ -49,7 +49,9 @@ export const existingServers = {
     tls: { existingSecret: 'redis-tls' },
   },
 };
-export const autoscaled = { worker: { autoscaling: { enabled: true } } };
+/** Pods of their own for each service and server. */
+export const replicated = { size: 'replicated' };
+export const autoscaled = { ...replicated, worker: { autoscaling: { enabled: true } } };
 /** What a Kubernetes with KEDA serves besides its own. */
 export const keda = ['keda.sh/v1alpha1'];
 

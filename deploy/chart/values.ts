@@ -73,7 +73,7 @@ const tls = (server: string) =>
 const nats = group('NATS with JetStream: the message bus.', {
   url: url(
     /^((nats|tls):\/\/[^@,\s]+(,(nats|tls):\/\/[^@,\s]+)*)?$/,
-    'URLs of an existing NATS, separated by commas, without credentials: `nats://…`, or `tls://…` for TLS. Empty: one is installed for Quorate, a single pod, for a first try.',
+    'URLs of an existing NATS, separated by commas, without credentials: `nats://…`, or `tls://…` for TLS. Empty: one is installed for Quorate, a single server.',
   ),
   auth: group('Credentials for an existing NATS.', {
     existingSecret: text('Name of the Secret that holds them; empty: none are needed.'),
@@ -86,7 +86,7 @@ const nats = group('NATS with JetStream: the message bus.', {
   }),
   tls: tls('NATS'),
   image: group(
-    'Image of the bundled NATS; any that has `nats-server`, `sh` and `chown` on its PATH.',
+    'Image of the bundled NATS; any that has `nats-server`, `sh`, `sleep` and `chown` on its PATH.',
     image('docker.io/library/nats', '2.11.16-alpine'),
   ),
   persistence,
@@ -96,7 +96,7 @@ const nats = group('NATS with JetStream: the message bus.', {
 const redis = group('Redis: the queue of tasks.', {
   url: url(
     /^(rediss?:\/\/[^@,\s]+)?$/,
-    'URL of an existing Redis: `redis://…`, or `rediss://…` for TLS, without credentials. It must not evict (maxmemory-policy noeviction). Empty: one is installed for Quorate, a single pod, for a first try.',
+    'URL of an existing Redis: `redis://…`, or `rediss://…` for TLS, without credentials. It must not evict (maxmemory-policy noeviction). Empty: one is installed for Quorate, a single server.',
   ),
   auth: group('Credentials for an existing Redis.', {
     existingSecret: text('Name of the Secret that holds them; empty: none are needed.'),
@@ -105,13 +105,13 @@ const redis = group('Redis: the queue of tasks.', {
   }),
   tls: tls('Redis'),
   image: group(
-    'Image of the bundled Redis; any that has `redis-server` on its PATH.',
+    'Image of the bundled Redis; any that has `redis-server` and `sleep` on its PATH.',
     image('docker.io/library/redis', '7.2.11-alpine'),
   ),
   resources: resources({ cpu: '50m', memory: '64Mi' }, { cpu: '1', memory: '256Mi' }),
 });
 
-const autoscaling = group('More workers while tasks wait for one.', {
+const autoscaling = group('More workers while tasks wait for one; needs the size `replicated`.', {
   enabled: z.boolean().default(false).describe('Whether the number of workers follows the load.'),
   kind: z
     .enum(['auto', 'keda', 'hpa'])
@@ -138,6 +138,12 @@ const autoscaling = group('More workers while tasks wait for one.', {
 const replicas = z.int().min(0).default(2);
 
 export const values = z.strictObject({
+  size: z
+    .enum(['small', 'replicated'])
+    .default('small')
+    .describe(
+      '`small`: one pod, in which one process is watcher, worker and observer, with the bundled NATS and Redis beside it. `replicated`: pods of their own for each, as `watcher`, `worker` and `observer` say. It can be changed at any time.',
+    ),
   image: group("Quorate's image: the same for all services.", {
     ...image('quorate', '', "Tag; empty: the version of the chart's application."),
     pullSecrets: z
@@ -163,7 +169,9 @@ export const values = z.strictObject({
       .number()
       .positive()
       .default(200)
-      .describe('How many requests a second each pod sends to the API of one cluster in the long run.'),
+      .describe(
+        'How many requests a second each service in each pod sends to the API of one cluster in the long run.',
+      ),
     burst: z
       .int()
       .min(1)
@@ -195,13 +203,16 @@ export const values = z.strictObject({
       .default('digest-key')
       .describe('Key in that Secret; its value has 16 characters or more.'),
   }),
-  watcher: group('Watcher: Kubernetes → events.', {
+  operator: group('The one process of the size `small`.', {
+    resources: resources({ cpu: '100m', memory: '160Mi' }, { cpu: '2', memory: '768Mi' }),
+  }),
+  watcher: group('Watcher: Kubernetes → events. Of the size `replicated`.', {
     replicas: replicas.describe(
       'Pods. Two do the same work at once, and NATS keeps one copy: none waits for the other to fail.',
     ),
     resources: resources({ cpu: '50m', memory: '160Mi' }, { cpu: '1', memory: '512Mi' }),
   }),
-  worker: group('Worker: events → tasks → changes.', {
+  worker: group('Worker: events → tasks → changes. The size `small` heeds `concurrency` and `exec` alone.', {
     replicas: replicas.describe('Pods, where autoscaling is off. Each takes tasks as it has hands free.'),
     concurrency: z
       .int()
@@ -218,7 +229,7 @@ export const values = z.strictObject({
     autoscaling,
     resources: resources({ cpu: '100m', memory: '160Mi' }, { cpu: '2', memory: '512Mi' }),
   }),
-  observer: group('Observer: records → status and Kubernetes Events.', {
+  observer: group('Observer: records → status and Kubernetes Events. Of the size `replicated`.', {
     replicas: replicas.describe('Pods. They share the records between them, whatever their number.'),
     resources: resources({ cpu: '50m', memory: '160Mi' }, { cpu: '1', memory: '512Mi' }),
   }),
@@ -233,7 +244,7 @@ export const values = z.strictObject({
       ),
   }),
   podDisruptionBudgets: group(
-    'Budgets of the services: draining a node takes one pod of a service at a time.',
+    'Budgets of the services of the size `replicated`: draining a node takes one pod of a service at a time.',
     {
       enabled: z.boolean().default(true).describe('Whether to make them.'),
     },

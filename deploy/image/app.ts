@@ -8,7 +8,7 @@ const repository = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
 export const services = ['watcher', 'worker', 'observer'];
 
-const programs = [...services, 'backup', 'cli'];
+const programs = [...services, 'operator', 'backup', 'cli'];
 /** What of the project the services and the command line consist of. */
 const sources = ['package.json', 'LICENSE', 'libs', ...programs.map((name) => `services/${name}`)];
 /** What lies among it for tests alone, or for the machines of those who try Quorate out. */

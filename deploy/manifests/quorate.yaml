@@ -66,7 +66,7 @@ spec:
     - to:
         - podSelector:
             matchLabels:
-              app.kubernetes.io/component: nats
+              app.kubernetes.io/component: operator
               app.kubernetes.io/instance: quorate
               app.kubernetes.io/name: quorate
       ports:
@@ -86,19 +86,11 @@ metadata:
 spec:
   podSelector:
     matchLabels:
-      app.kubernetes.io/component: worker
+      app.kubernetes.io/component: operator
       app.kubernetes.io/instance: quorate
       app.kubernetes.io/name: quorate
   policyTypes: [Egress]
   egress:
-    - to:
-        - podSelector:
-            matchLabels:
-              app.kubernetes.io/component: redis
-              app.kubernetes.io/instance: quorate
-              app.kubernetes.io/name: quorate
-      ports:
-        - port: 6379
     # The members of the database clusters. Each database has ports of its own.
     - to:
         - namespaceSelector: {}
@@ -120,7 +112,7 @@ metadata:
 spec:
   podSelector:
     matchLabels:
-      app.kubernetes.io/component: nats
+      app.kubernetes.io/component: operator
       app.kubernetes.io/instance: quorate
       app.kubernetes.io/name: quorate
   policyTypes: [Ingress]
@@ -134,67 +126,7 @@ spec:
       ports:
         - port: 4222
 ---
-# Source: quorate/templates/network-policies.yaml
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: quorate-redis
-  namespace: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/version: "0.1.0"
-spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/component: redis
-      app.kubernetes.io/instance: quorate
-      app.kubernetes.io/name: quorate
-  policyTypes: [Ingress]
-  ingress:
-    - from:
-        - podSelector:
-            matchLabels:
-              app.kubernetes.io/component: worker
-              app.kubernetes.io/instance: quorate
-              app.kubernetes.io/name: quorate
-      ports:
-        - port: 6379
----
-# Source: quorate/templates/observer.yaml
----
-
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: quorate-observer
-  namespace: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "0.1.0"
-automountServiceAccountToken: false
----
-# Source: quorate/templates/watcher.yaml
----
-
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: quorate-watcher
-  namespace: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: watcher
-    app.kubernetes.io/version: "0.1.0"
-automountServiceAccountToken: false
----
 # Source: quorate/templates/worker.yaml
----
-
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -5861,6 +5793,7 @@ spec:
           description: Since when it exists.
 ---
 # Source: quorate/templates/observer.yaml
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -5894,6 +5827,7 @@ rules:
     verbs: [create]
 ---
 # Source: quorate/templates/watcher.yaml
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -6016,7 +5950,7 @@ roleRef:
   name: quorate-quorate-observer
 subjects:
   - kind: ServiceAccount
-    name: quorate-observer
+    name: quorate-worker
     namespace: quorate
 ---
 # Source: quorate/templates/watcher.yaml
@@ -6035,7 +5969,7 @@ roleRef:
   name: quorate-quorate-watcher
 subjects:
   - kind: ServiceAccount
-    name: quorate-watcher
+    name: quorate-worker
     namespace: quorate
 ---
 # Source: quorate/templates/worker.yaml
@@ -6069,297 +6003,52 @@ metadata:
     app.kubernetes.io/component: nats
     app.kubernetes.io/version: "0.1.0"
 spec:
+  # The server answers also while the operator beside it waits for something else.
+  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: nats
+    app.kubernetes.io/component: operator
   ports:
     - name: nats
       port: 4222
       targetPort: nats
       protocol: TCP
 ---
-# Source: quorate/templates/redis.yaml
-apiVersion: v1
-kind: Service
-metadata:
-  name: quorate-redis
-  namespace: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/version: "0.1.0"
-spec:
-  selector:
-    app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: redis
-  ports:
-    - name: redis
-      port: 6379
-      targetPort: redis
-      protocol: TCP
----
-# Source: quorate/templates/observer.yaml
+# Source: quorate/templates/operator.yaml
+# Not a Deployment, which may begin a pod before the last has ended: two servers must never write to one claim.
 apiVersion: apps/v1
-kind: Deployment
+kind: StatefulSet
 metadata:
-  name: quorate-observer
+  name: quorate-operator
   namespace: quorate
   labels:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: observer
+    app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.1.0"
 spec:
-  replicas: 2
-  revisionHistoryLimit: 3
-  strategy:
-    type: RollingUpdate
+  replicas: 1
+  serviceName: quorate-operator
+  # So that a pod that never became ready is replaced, too, when a value is corrected.
+  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app.kubernetes.io/name: quorate
       app.kubernetes.io/instance: quorate
-      app.kubernetes.io/component: observer
+      app.kubernetes.io/component: operator
   template:
     metadata:
       labels:
         app.kubernetes.io/name: quorate
         app.kubernetes.io/instance: quorate
-        app.kubernetes.io/component: observer
+        app.kubernetes.io/component: operator
         app.kubernetes.io/version: "0.1.0"
         app.kubernetes.io/part-of: quorate-services
-    spec:
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        seccompProfile:
-          type: RuntimeDefault
-      enableServiceLinks: false
-      serviceAccountName: quorate-observer
-      automountServiceAccountToken: true
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: quorate
-              app.kubernetes.io/instance: quorate
-              app.kubernetes.io/component: observer
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: quorate
-              app.kubernetes.io/instance: quorate
-              app.kubernetes.io/component: observer
-      containers:
-        - name: observer
-          image: "quorate:0.1.0"
-          imagePullPolicy: IfNotPresent
-          # In so small a container Node collects young garbage in 1 MiB, which takes a busy worker a fifth of its time.
-          command: [node, --max-semi-space-size=16, /app/services/observer/main.ts]
-          env:
-            - name: QUORATE_KUBE
-              value: "local"
-            - name: QUORATE_KUBE_REQUESTS_PER_SECOND
-              value: "200"
-            - name: QUORATE_KUBE_BURST
-              value: "400"
-            - name: LOG_LEVEL
-              value: info
-            - name: QUORATE_HTTP_PORT
-              value: "8080"
-            - name: NATS_URL
-              value: "nats://quorate-nats:4222"
-          ports:
-            - name: http
-              containerPort: 8080
-              protocol: TCP
-          # On a busy node a service may take a minute to begin; to end it before would begin that anew.
-          startupProbe:
-            httpGet:
-              path: /livez
-              port: http
-            periodSeconds: 5
-            timeoutSeconds: 5
-            failureThreshold: 60
-          livenessProbe:
-            httpGet:
-              path: /livez
-              port: http
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
-          readinessProbe:
-            httpGet:
-              path: /readyz
-              port: http
-            periodSeconds: 5
-            timeoutSeconds: 3
-          resources:
-            limits:
-              cpu: "1"
-              memory: 512Mi
-            requests:
-              cpu: 50m
-              memory: 160Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
-          terminationMessagePolicy: FallbackToLogsOnError
----
-# Source: quorate/templates/watcher.yaml
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: quorate-watcher
-  namespace: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: watcher
-    app.kubernetes.io/version: "0.1.0"
-spec:
-  replicas: 2
-  revisionHistoryLimit: 3
-  strategy:
-    type: RollingUpdate
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: quorate
-      app.kubernetes.io/instance: quorate
-      app.kubernetes.io/component: watcher
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: quorate
-        app.kubernetes.io/instance: quorate
-        app.kubernetes.io/component: watcher
-        app.kubernetes.io/version: "0.1.0"
-        app.kubernetes.io/part-of: quorate-services
-    spec:
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        seccompProfile:
-          type: RuntimeDefault
-      enableServiceLinks: false
-      serviceAccountName: quorate-watcher
-      automountServiceAccountToken: true
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: quorate
-              app.kubernetes.io/instance: quorate
-              app.kubernetes.io/component: watcher
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: quorate
-              app.kubernetes.io/instance: quorate
-              app.kubernetes.io/component: watcher
-      containers:
-        - name: watcher
-          image: "quorate:0.1.0"
-          imagePullPolicy: IfNotPresent
-          # In so small a container Node collects young garbage in 1 MiB, which takes a busy worker a fifth of its time.
-          command: [node, --max-semi-space-size=16, /app/services/watcher/main.ts]
-          env:
-            - name: QUORATE_KUBE
-              value: "local"
-            - name: QUORATE_KUBE_REQUESTS_PER_SECOND
-              value: "200"
-            - name: QUORATE_KUBE_BURST
-              value: "400"
-            - name: LOG_LEVEL
-              value: info
-            - name: QUORATE_HTTP_PORT
-              value: "8080"
-            - name: NATS_URL
-              value: "nats://quorate-nats:4222"
-          ports:
-            - name: http
-              containerPort: 8080
-              protocol: TCP
-          # On a busy node a service may take a minute to begin; to end it before would begin that anew.
-          startupProbe:
-            httpGet:
-              path: /livez
-              port: http
-            periodSeconds: 5
-            timeoutSeconds: 5
-            failureThreshold: 60
-          livenessProbe:
-            httpGet:
-              path: /livez
-              port: http
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
-          readinessProbe:
-            httpGet:
-              path: /readyz
-              port: http
-            periodSeconds: 5
-            timeoutSeconds: 3
-          resources:
-            limits:
-              cpu: "1"
-              memory: 512Mi
-            requests:
-              cpu: 50m
-              memory: 160Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
-          terminationMessagePolicy: FallbackToLogsOnError
----
-# Source: quorate/templates/worker.yaml
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: quorate-worker
-  namespace: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.1.0"
-spec:
-  replicas: 2
-  revisionHistoryLimit: 3
-  strategy:
-    type: RollingUpdate
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: quorate
-      app.kubernetes.io/instance: quorate
-      app.kubernetes.io/component: worker
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: quorate
-        app.kubernetes.io/instance: quorate
-        app.kubernetes.io/component: worker
-        app.kubernetes.io/version: "0.1.0"
-        app.kubernetes.io/part-of: quorate-services
+      annotations:
+        kubectl.kubernetes.io/default-container: operator
+        # So that another configuration restarts it.
+        checksum/config: 0ca614ba0efa308302b14f85b8082fe846b494ae3ad4df5ccb5b78272688b070
     spec:
       securityContext:
         runAsNonRoot: true
@@ -6371,29 +6060,51 @@ spec:
       enableServiceLinks: false
       serviceAccountName: quorate-worker
       automountServiceAccountToken: true
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: quorate
-              app.kubernetes.io/instance: quorate
-              app.kubernetes.io/component: worker
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: quorate
-              app.kubernetes.io/instance: quorate
-              app.kubernetes.io/component: worker
+      affinity:
+        # While the size changes, in either direction, the new pods wait until these or this one have ended. So there are never
+        # two servers on the claim, nor two queues that give out one cluster. All nodes have the same value of this key.
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/os
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/name: quorate
+                  app.kubernetes.io/instance: quorate
+                matchExpressions:
+                  - key: app.kubernetes.io/component
+                    operator: In
+                    values: [nats, redis, worker]
+      initContainers:
+        # Some volumes ignore fsGroup, and belong to root.
+        - name: chown
+          image: "docker.io/library/nats:2.11.16-alpine"
+          imagePullPolicy: IfNotPresent
+          # A server of NFS may refuse it; what is writable for all does without.
+          command: [sh, -c, "chown 65532:65532 /data || true"]
+          securityContext:
+            runAsNonRoot: false
+            runAsUser: 0
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+              add: [CHOWN]
+          resources:
+            limits:
+              cpu: "1"
+              memory: 512Mi
+            requests:
+              cpu: 50m
+              memory: 64Mi
+          volumeMounts:
+            - name: nats-claim
+              mountPath: /data
       containers:
-        - name: worker
+        - name: operator
           image: "quorate:0.1.0"
           imagePullPolicy: IfNotPresent
           # In so small a container Node collects young garbage in 1 MiB, which takes a busy worker a fifth of its time.
-          command: [node, --max-semi-space-size=16, /app/services/worker/main.ts]
+          command: [node, --max-semi-space-size=16, /app/services/operator/main.ts]
           env:
             - name: QUORATE_KUBE
               value: "local"
@@ -6406,9 +6117,9 @@ spec:
             - name: QUORATE_HTTP_PORT
               value: "8080"
             - name: NATS_URL
-              value: "nats://quorate-nats:4222"
+              value: "nats://127.0.0.1:4222"
             - name: REDIS_URL
-              value: "redis://quorate-redis:6379"
+              value: "redis://127.0.0.1:6379"
             - name: QUORATE_CONCURRENCY
               value: "20"
             - name: QUORATE_IMAGE
@@ -6438,12 +6149,12 @@ spec:
             httpGet:
               path: /readyz
               port: http
-            periodSeconds: 5
+            periodSeconds: 10
             timeoutSeconds: 3
           resources:
             limits:
               cpu: "2"
-              memory: 512Mi
+              memory: 768Mi
             requests:
               cpu: 100m
               memory: 160Mi
@@ -6453,74 +6164,6 @@ spec:
             capabilities:
               drop: [ALL]
           terminationMessagePolicy: FallbackToLogsOnError
----
-# Source: quorate/templates/nats.yaml
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: quorate-nats
-  namespace: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.1.0"
-spec:
-  replicas: 1
-  serviceName: quorate-nats
-  # So that a pod that never became ready is replaced, too, when a value is corrected.
-  podManagementPolicy: Parallel
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: quorate
-      app.kubernetes.io/instance: quorate
-      app.kubernetes.io/component: nats
-  template:
-    metadata:
-      labels:
-        # Not the version of Quorate, which has nothing to do with these pods.
-        app.kubernetes.io/name: quorate
-        app.kubernetes.io/instance: quorate
-        app.kubernetes.io/component: nats
-      annotations:
-        # So that another configuration restarts it.
-        checksum/config: 0ca614ba0efa308302b14f85b8082fe846b494ae3ad4df5ccb5b78272688b070
-    spec:
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        seccompProfile:
-          type: RuntimeDefault
-      enableServiceLinks: false
-      automountServiceAccountToken: false
-      initContainers:
-        # Some volumes ignore fsGroup, and belong to root.
-        - name: chown
-          image: "docker.io/library/nats:2.11.16-alpine"
-          imagePullPolicy: IfNotPresent
-          # A server of NFS may refuse it; what is writable for all does without.
-          command: [sh, -c, "chown 65532:65532 /data || true"]
-          securityContext:
-            runAsNonRoot: false
-            runAsUser: 0
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
-              add: [CHOWN]
-          resources:
-            limits:
-              cpu: "1"
-              memory: 512Mi
-            requests:
-              cpu: 50m
-              memory: 64Mi
-          volumeMounts:
-            - name: claim
-              mountPath: /data
-      containers:
         - name: nats
           image: "docker.io/library/nats:2.11.16-alpine"
           imagePullPolicy: IfNotPresent
@@ -6547,16 +6190,21 @@ spec:
             httpGet:
               path: /healthz?js-enabled-only=true
               port: health
-            periodSeconds: 5
+            periodSeconds: 10
             timeoutSeconds: 3
             failureThreshold: 12
           readinessProbe:
             httpGet:
               path: /healthz
               port: health
-            periodSeconds: 5
+            periodSeconds: 10
             timeoutSeconds: 3
             failureThreshold: 3
+          lifecycle:
+            # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+            preStop:
+              exec:
+                command: [sleep, "3"]
           resources:
             limits:
               cpu: "1"
@@ -6571,58 +6219,11 @@ spec:
               drop: [ALL]
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
-            - name: claim
+            - name: nats-claim
               mountPath: /data
-            - name: config
+            - name: nats-config
               mountPath: /etc/nats
               readOnly: true
-      volumes:
-        - name: claim
-          persistentVolumeClaim:
-            claimName: quorate-nats
-        - name: config
-          configMap:
-            name: quorate-nats
----
-# Source: quorate/templates/redis.yaml
-apiVersion: apps/v1
-kind: StatefulSet
-metadata:
-  name: quorate-redis
-  namespace: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-    app.kubernetes.io/instance: quorate
-    app.kubernetes.io/component: redis
-    app.kubernetes.io/version: "0.1.0"
-spec:
-  replicas: 1
-  serviceName: quorate-redis
-  # So that a pod that never became ready is replaced, too, when a value is corrected.
-  podManagementPolicy: Parallel
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: quorate
-      app.kubernetes.io/instance: quorate
-      app.kubernetes.io/component: redis
-  template:
-    metadata:
-      labels:
-        # Not the version of Quorate, which has nothing to do with these pods.
-        app.kubernetes.io/name: quorate
-        app.kubernetes.io/instance: quorate
-        app.kubernetes.io/component: redis
-    spec:
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
-        seccompProfile:
-          type: RuntimeDefault
-      enableServiceLinks: false
-      automountServiceAccountToken: false
-      containers:
         - name: redis
           image: "docker.io/library/redis:7.2.11-alpine"
           imagePullPolicy: IfNotPresent
@@ -6637,7 +6238,7 @@ spec:
             - --maxmemory-policy
             - noeviction
             - --protected-mode
-            - "no"
+            - "yes"
           ports:
             - name: redis
               containerPort: 6379
@@ -6652,15 +6253,20 @@ spec:
           livenessProbe:
             tcpSocket:
               port: redis
-            periodSeconds: 5
+            periodSeconds: 10
             timeoutSeconds: 3
             failureThreshold: 12
           readinessProbe:
             tcpSocket:
               port: redis
-            periodSeconds: 5
+            periodSeconds: 10
             timeoutSeconds: 3
             failureThreshold: 3
+          lifecycle:
+            # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+            preStop:
+              exec:
+                command: [sleep, "3"]
           resources:
             limits:
               cpu: "1"
@@ -6675,8 +6281,14 @@ spec:
               drop: [ALL]
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
-            - name: scratch
+            - name: redis-scratch
               mountPath: /data
       volumes:
-        - name: scratch
+        - name: nats-claim
+          persistentVolumeClaim:
+            claimName: quorate-nats
+        - name: nats-config
+          configMap:
+            name: quorate-nats
+        - name: redis-scratch
           emptyDir: {}

@@ -30,16 +30,22 @@ export function countRedeliveries(registry: Registry, count: () => number): void
   });
 }
 
-/** A counter whose number is kept elsewhere. */
+/** Who keeps the numbers of each counter that `toldBy` has made. */
+const countsOf = new WeakMap<object, (() => number)[]>();
+
+/** A counter whose number is kept elsewhere. Where several services of a process tell it, it is their sum. */
 function toldBy(registry: Registry, count: () => number, about: { name: string; help: string }): void {
-  new Counter({
-    ...about,
-    registers: [registry],
-    collect() {
-      this.reset();
-      this.inc(count());
-    },
-  });
+  const counter =
+    registry.getSingleMetric(about.name) ??
+    new Counter({
+      ...about,
+      registers: [registry],
+      collect() {
+        this.reset();
+        for (const each of countsOf.get(this) ?? []) this.inc(each());
+      },
+    });
+  countsOf.set(counter, [...(countsOf.get(counter) ?? []), count]);
 }
 
 /** The seconds from a moment until now; 0 where another machine's clock says that it is yet to come. */
@@ -48,13 +54,15 @@ export const secondsSince = (atMs: number): number => Math.max(0, Date.now() - a
 /** How long the API of a kube may take to answer before it counts as one that does not. */
 const answerWithinMs = 2000;
 
-/** A metric of the kubes that are served: whether their API answers. */
+/** A metric of the kubes that are served: whether their API answers. Of several services in a process, the first tells it. */
 export function tellKubes(
   registry: Registry,
   kubes: ReadonlyMap<string, { answers(signal: AbortSignal): Promise<boolean> }>,
 ): void {
+  const name = 'quorate_kube_answers';
+  if (registry.getSingleMetric(name)) return;
   new Gauge({
-    name: 'quorate_kube_answers',
+    name,
     help: 'Whether the API of a kube answers and takes our credentials, 1 or 0; of each kube that is looked after',
     labelNames: ['kube'],
     registers: [registry],

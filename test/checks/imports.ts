@@ -41,6 +41,7 @@ const mayImport: Record<string, string[]> = {
   'services/watcher': ['libs'],
   'services/worker': ['libs'],
   'services/observer': ['libs'],
+  'services/operator': ['libs', 'services/watcher', 'services/worker', 'services/observer'],
   'services/backup': ['libs'],
   'services/cli': ['libs'],
   deploy: ['libs', 'services/cli/toolchain', 'services/watcher/settings.ts', 'services/worker/settings.ts'],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { existingServers, render, workloadsOf } from '../chart.ts';
+import { existingServers, render, replicated, workloadsOf } from '../chart.ts';
 
 /** In place of a port: all those of the members of database clusters, and of nobody else. */
 const anyOfMembers = 0;
@@ -15,21 +15,30 @@ test('the chart lets through what the services need, and nothing else', async ()
     nats: { in: [4222], out: [] },
     redis: { in: [6379], out: [] },
   };
-  assert.deepEqual(openPorts(await render({})), sorted(bundled));
+  assert.deepEqual(openPorts(await render(replicated)), sorted(bundled));
   const elsewhere = {
     watcher: { in: [8080], out: [...shared, 4222, 4223] },
     worker: { in: [8080], out: [...shared, 4222, 4223, anyOfMembers, 6380] },
     observer: { in: [8080], out: [...shared, 4222, 4223] },
   };
-  assert.deepEqual(openPorts(await render(existingServers)), sorted(elsewhere));
+  assert.deepEqual(openPorts(await render({ ...existingServers, ...replicated })), sorted(elsewhere));
   for (const [endpoint, port] of [
     ['http://collector:4318', 4318],
     ['https://collector.example/otlp', 443],
     ['http://collector', 80],
   ] as const) {
-    const { observer } = openPorts(await render({ tracing: { endpoint } }));
+    const { observer } = openPorts(await render({ ...replicated, tracing: { endpoint } }));
     assert.deepEqual(observer?.out, [...new Set([...bundled.observer.out, port])].sort());
   }
+});
+
+test('the small pod is open for what its services need, and its Redis for nobody', async () => {
+  const out = [53, 5353, 443, 6443, 4222, anyOfMembers];
+  assert.deepEqual(openPorts(await render({})), sorted({ operator: { in: [8080, 4222], out } }));
+  assert.deepEqual(
+    openPorts(await render(existingServers)),
+    sorted({ operator: { in: [8080], out: [...out, 4223, 6380] } }),
+  );
 });
 
 type Ports = Record<string, { in: number[]; out: number[] }>;

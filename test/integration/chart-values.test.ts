@@ -5,14 +5,49 @@ import { values } from '../../deploy/chart/values.ts';
 import { defaultLimits } from '../../libs/bus/streams.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { queueName, queuePrefix } from '../../libs/queue/redis.ts';
-import { autoscaled, chart, existingServers, helm, keda, render, workloadsOf } from '../chart.ts';
+import {
+  autoscaled,
+  chart,
+  existingServers,
+  helm,
+  keda,
+  render,
+  replicated,
+  type Workload,
+  workloadsOf,
+} from '../chart.ts';
 
 const workerOf = (objects: KubeObject[]) =>
   workloadsOf(objects).find(({ metadata }) => metadata.name === 'quorate-worker');
 
 describe('the values of the chart', () => {
-  test('has two of each service, of which new ones begin before old ones end', async () => {
-    const workloads = workloadsOf(await render({}));
+  test('has one pod, whose operator finds the bundled servers beside it', async () => {
+    const [only, ...others] = workloadsOf(await render({}));
+    assert.deepEqual([only?.metadata.name, only?.spec.replicas, others], ['quorate-operator', 1, []]);
+    const containers = only?.spec.template.spec.containers ?? [];
+    assert.deepEqual(
+      containers.map(({ name }) => name),
+      ['operator', 'nats', 'redis'],
+    );
+    const urls = containers[0]?.env?.filter(({ name }) => name.endsWith('_URL')).map(({ value }) => value);
+    assert.deepEqual(urls, ['nats://127.0.0.1:4222', 'redis://127.0.0.1:6379']);
+  });
+
+  test('gives the operator the settings of a worker, and the same roles and claim in both sizes', async () => {
+    const [small = [], large = []] = await Promise.all(
+      [{}, replicated].map((size) =>
+        render({ ...size, redis: existingServers.redis, kubes: { enabled: true } }),
+      ),
+    );
+    const kept = (objects: KubeObject[]) => objects.filter(({ kind }) => /(Role|Claim)$/.test(kind));
+    assert.deepEqual(kept(small), kept(large));
+    const settingsOf = (workload?: Workload) =>
+      workload?.spec.template.spec.containers[0]?.env?.filter(({ name }) => name !== 'NATS_URL');
+    assert.deepEqual(settingsOf(workloadsOf(small)[0]), settingsOf(workerOf(large)));
+  });
+
+  test('replicated, has two of each service, of which new ones begin before old ones end', async () => {
+    const workloads = workloadsOf(await render(replicated));
     for (const service of ['watcher', 'worker', 'observer']) {
       const spec = workloads.find(({ metadata }) => metadata.name === `quorate-${service}`)?.spec;
       assert.deepEqual([spec?.replicas, spec?.strategy?.type], [2, 'RollingUpdate'], service);
@@ -34,7 +69,9 @@ describe('the values of the chart', () => {
   test('changes the persistence of NATS by fields that an upgrade may change', async () => {
     const persistence = { size: '5Gi', storageClass: 'fast', chown: false };
     const [on, off, other] = await Promise.all(
-      [{}, { enabled: false }, persistence].map((each) => render({ nats: { persistence: each } })),
+      [{}, { enabled: false }, persistence].map((each) =>
+        render({ ...replicated, nats: { persistence: each } }),
+      ),
     );
     const claims = [on, off, other].map((objects = []) =>
       objects.filter(({ kind }) => kind === 'PersistentVolumeClaim').map(({ metadata }) => metadata.name),
@@ -66,7 +103,9 @@ describe('the values of the chart', () => {
       ['1.21.0', 'policy/v1', undefined],
       ['1.35.0', 'policy/v1', 'AlwaysAllow'],
     ] as const) {
-      const budgets = (await render({}, kubeVersion)).filter(({ kind }) => kind === 'PodDisruptionBudget');
+      const budgets = (await render(replicated, kubeVersion)).filter(
+        ({ kind }) => kind === 'PodDisruptionBudget',
+      );
       assert.equal(budgets.length, 3);
       for (const budget of budgets) {
         assert.equal(budget.apiVersion, apiVersion);
@@ -77,7 +116,7 @@ describe('the values of the chart', () => {
   });
 
   test('installs no server where one exists, and reads its credentials from Secrets', async () => {
-    const objects = await render(existingServers);
+    const objects = await render({ ...existingServers, ...replicated });
     assert.deepEqual(
       workloadsOf(objects).map(({ kind }) => kind),
       ['Deployment', 'Deployment', 'Deployment'],
@@ -150,10 +189,14 @@ describe('the values of the chart', () => {
   test('leaves the number of workers to what scales them', async () => {
     const scalers = ['HorizontalPodAutoscaler', 'ScaledObject'];
     for (const [apis, given, wanted] of [
-      [[], {}, []],
+      [[], replicated, []],
       [[], autoscaled, ['HorizontalPodAutoscaler']],
       [keda, autoscaled, ['ScaledObject']],
-      [keda, { worker: { autoscaling: { enabled: true, kind: 'hpa' } } }, ['HorizontalPodAutoscaler']],
+      [
+        keda,
+        { ...replicated, worker: { autoscaling: { enabled: true, kind: 'hpa' } } },
+        ['HorizontalPodAutoscaler'],
+      ],
     ] as const) {
       const objects = await render(given, '1.35.0', [...apis]);
       const found = objects.flatMap(({ kind }) => (scalers.includes(kind) ? [kind] : []));
@@ -167,10 +210,16 @@ describe('the values of the chart', () => {
       const install = ['install', 'mine', chart, '--namespace', 'here', '--dry-run=client'];
       return (await helm([...install, ...set])).split('NOTES:')[1] ?? '';
     };
-    const plain = await notes();
+    const small = await notes();
+    assert.match(small, /--namespace here rollout status statefulset\/mine-operator/);
+    assert.match(small, /--namespace here exec statefulset\/mine-operator -- quorate status/);
+    const plain = await notes('--set', 'size=replicated');
     assert.match(plain, /--namespace here rollout status deployment\/mine-worker/);
     assert.match(plain, /NATS and Redis are bundled/);
-    const told = await notes('--set', 'namespaces={there,elsewhere},nats.url=nats://x,redis.url=redis://x');
+    const told = await notes(
+      '--set',
+      'size=replicated,namespaces={there,elsewhere},nats.url=nats://x,redis.url=redis://x',
+    );
     assert.match(told, /kubectl get etcd --namespace there/);
     assert.doesNotMatch(told, /bundled/);
   });
@@ -180,6 +229,8 @@ describe('the values of the chart', () => {
       ['worker.replicas=many', /worker\/replicas|worker\.replicas/],
       ['wroker.replicas=3', /wroker/],
       ['nats.tls.existingsecret=x', /existingsecret/],
+      ['size=huge', /size/],
+      ['worker.autoscaling.enabled=true', /set size=replicated, too/],
       ['logLevel=loud', /logLevel/],
       ['kubeId=Not_An_Id', /kubeId/],
       ['worker.autoscaling.kind=magic', /kind/],

@@ -17,6 +17,7 @@ import {
   helm,
   keda,
   render,
+  replicated,
   type Workload,
   workloadsOf,
 } from '../chart.ts';
@@ -26,6 +27,11 @@ const cases: [what: string, rendering: Parameters<typeof render>][] = [
   ['the defaults', [{}]],
   ['the defaults on 1.20', [{}, '1.20.2']],
   ['existing servers', [existingServers]],
+  ['an existing NATS', [{ nats: existingServers.nats }]],
+  [
+    'an existing Redis, and no claim',
+    [{ redis: existingServers.redis, nats: { persistence: { enabled: false } } }],
+  ],
   ['existing servers with KEDA', [{ ...existingServers, ...autoscaled }, '1.35.0', keda]],
   ['bundled servers with KEDA on 1.20', [autoscaled, '1.20.2', keda]],
   ['a HorizontalPodAutoscaler', [autoscaled]],
@@ -36,6 +42,13 @@ const cases: [what: string, rendering: Parameters<typeof render>][] = [
   ['OpenShift', [{ runAsUser: null }]],
   ['nothing but the services', [{ ...existingServers, ...noExtras() }]],
 ];
+// All of that in the other size as well.
+for (const [what, [values, ...rest]] of [...cases])
+  if (!('size' in values)) cases.push([`${what}, replicated`, [{ ...values, ...replicated }, ...rest]]);
+
+/** The containers that run the bundled servers; all others run services. */
+const isServer = ({ name }: Container) => ['nats', 'redis'].includes(name);
+
 function noExtras() {
   const off = { enabled: false };
   return { crds: { install: false }, podDisruptionBudgets: off, networkPolicies: off };
@@ -112,7 +125,7 @@ describe('the chart', () => {
 
   eachWorkload('lets only NATS own its volume as root, within the baseline standard', (workload) => {
     for (const { securityContext } of workload.spec.template.spec.initContainers ?? []) {
-      assert.equal(workload.metadata.name, 'quorate-nats');
+      assert.ok(workload.spec.template.spec.containers.some(({ name }) => name === 'nats'));
       assert.deepEqual(securityContext, {
         ...{ runAsNonRoot: false, runAsUser: 0 },
         ...{ allowPrivilegeEscalation: false, readOnlyRootFilesystem: true },
@@ -128,9 +141,11 @@ describe('the chart', () => {
     }
   });
 
-  eachContainer('gives every volume a place and every place a volume', (container, { spec }) => {
+  eachWorkload('gives every volume one place and every place a volume', ({ spec }) => {
     const volumes = (spec.template.spec.volumes ?? []).map(({ name }) => name);
-    const mounted = (container.volumeMounts ?? []).map(({ name }) => name);
+    const mounted = spec.template.spec.containers.flatMap(({ volumeMounts = [] }) =>
+      volumeMounts.map(({ name }) => name),
+    );
     assert.deepEqual(mounted.sort(), volumes.sort());
   });
 
@@ -138,13 +153,14 @@ describe('the chart', () => {
     'gives a token to the services, each with an account of its own, and to nobody else',
     (workload, among) => {
       const { serviceAccountName, automountServiceAccountToken } = workload.spec.template.spec;
-      const isService = workload.kind === 'Deployment';
+      const isService = !workload.spec.template.spec.containers.every(isServer);
+      const account = workload.metadata.name.replace(/-operator$/, '-worker');
       assert.equal(automountServiceAccountToken, isService);
-      assert.equal(serviceAccountName, isService ? workload.metadata.name : undefined);
+      assert.equal(serviceAccountName, isService ? account : undefined);
       const accounts = among
         .filter(({ kind }) => kind === 'ServiceAccount')
         .map(({ metadata }) => metadata.name);
-      if (isService) assert.ok(accounts.includes(workload.metadata.name));
+      if (isService) assert.ok(accounts.includes(account));
     },
   );
 
@@ -182,6 +198,11 @@ describe('the chart', () => {
     }
   });
 
+  everywhere('gives rights to no account that no pod has', ({ subjects = [] }, among) => {
+    const used = workloadsOf(among).map(({ spec }) => spec.template.spec.serviceAccountName);
+    for (const { name } of subjects as { name: string }[]) assert.ok(used.includes(name), name);
+  });
+
   test('lets the watcher and the worker read all that the engines own', () => {
     for (const [service, verbs] of [
       ['watcher', ['list', 'watch']],
@@ -199,9 +220,14 @@ describe('the chart', () => {
     }
   });
 
-  eachContainer('sets only what the service reads, to what it takes', (container, { kind, spec }) => {
-    if (kind !== 'Deployment') return;
-    const schemas = { watcher: watcherSettings, worker: workerSettings, observer: settings };
+  eachContainer('sets only what the service reads, to what it takes', (container, { spec }) => {
+    if (isServer(container)) return;
+    const schemas = {
+      watcher: watcherSettings,
+      worker: workerSettings,
+      observer: settings,
+      operator: workerSettings,
+    };
     const schema = schemas[container.name as keyof typeof schemas];
     const environment = (container.env ?? []).filter(({ name }) => name !== 'LOG_LEVEL');
     const mounts = (container.volumeMounts ?? []).map(({ mountPath }) => mountPath);

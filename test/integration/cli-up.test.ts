@@ -75,15 +75,7 @@ test('up brings the example to Available, refuses a second run, mends what dies 
   });
 
   const started = descendantsOf(pidOf(run.child));
-  for (const program of [
-    'nats-server',
-    'redis-server',
-    'sandbox',
-    'watcher',
-    'worker',
-    'observer',
-    'etcd ',
-  ]) {
+  for (const program of ['nats-server', 'redis-server', 'sandbox', 'services/operator', 'etcd ']) {
     assert.ok(
       started.some(({ command }) => command.includes(program)),
       `${program} is among what was started`,
@@ -119,8 +111,8 @@ test('after kill -9 everything it started ends by itself, what was given goes on
   await until('all of it has ended', () => stillRunning(started).length === 0);
   process.kill(redis.pid, 0);
 
-  const next = quorate(t, ['up', '--dir', dir]);
-  await said(next, /Running: /);
+  const next = quorate(t, ['up', '--workers', '2', '--dir', dir]);
+  await said(next, /Running: .*watcher, worker-1, worker-2, observer\n/);
   // From that word on a cluster can be applied.
   const example = join(import.meta.dirname, '../../deploy/examples/etcd-cluster.yaml');
   const environment = { ...process.env, KUBECONFIG: join(dir, 'sandbox/kubeconfig') };

@@ -5,7 +5,7 @@ import { describe, test } from 'node:test';
 import { engineOf, engines } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { nameProblem } from '../../libs/members/names.ts';
-import { helm, objectsIn, render } from '../chart.ts';
+import { helm, objectsIn, render, workloadsOf } from '../chart.ts';
 
 /** What the documentation shows is what the chart takes; commands for a cluster are for the end-to-end tests. */
 const pages = ['README.md', ...globSync('docs/*.md').sort()].map((path) => ({
@@ -42,7 +42,11 @@ describe('documentation', () => {
       const ofCluster = ['--create-namespace', '--reset-then-reuse-values'];
       const args = command.split(' ').filter((word) => !ofCluster.includes(word));
       const objects = objectsIn(await helm(['template', ...args.slice(2)]));
-      assert.ok(objects.length > 20, command);
+      const containers = workloadsOf(objects).flatMap(({ spec }) => spec.template.spec.containers);
+      assert.ok(
+        containers.some(({ image }) => /(^|\/)quorate:/.test(image)),
+        command,
+      );
     }
   });
 

@@ -49,7 +49,7 @@ async function startEmptyApi(t: TestContext) {
 /** What the services told of their metrics. */
 const told = new Map<string, { help: string; by: string[] }>();
 
-for (const name of services) {
+for (const name of [...services, 'operator']) {
   test(`${name}: runs read-only, without rights, with the account of its pod, and stops in order`, async (t) => {
     const [{ api, tokens }, nats, redis] = await Promise.all([startEmptyApi(t), startNats(), startRedis()]);
     t.after(() => Promise.all([nats.stop(), redis.stop()]));
@@ -65,8 +65,12 @@ for (const name of services) {
     await until('it is ready', isReady);
     const metrics = (await service.get('/metrics'))?.text ?? '';
     assert.match(metrics, /^process_cpu_seconds_total/m);
-    for (const [, metric = '', help = ''] of metrics.matchAll(/^# HELP (quorate_\S+) (.*)$/gm)) {
-      told.set(metric, { help, by: [...(told.get(metric)?.by ?? []), name] });
+    const ours = [...metrics.matchAll(/^# HELP (quorate_\S+) (.*)$/gm)];
+    if (name === 'operator')
+      assert.deepEqual(ours.map(([, metric]) => metric).sort(), [...told.keys()].sort());
+    else {
+      for (const [, metric = '', help = ''] of ours)
+        told.set(metric, { help, by: [...(told.get(metric)?.by ?? []), name] });
     }
 
     const next = 'the next token';

@@ -1,4 +1,9 @@
 # Generated from deploy/chart/values.ts by "npm run generate".
+# `small`: one pod, in which one process is watcher, worker and observer, with the bundled NATS and
+# Redis beside it. `replicated`: pods of their own for each, as `watcher`, `worker` and `observer`
+# say. It can be changed at any time.
+size: small
+
 # Quorate's image: the same for all services.
 image:
   # Image without its tag.
@@ -19,7 +24,8 @@ kubes:
   # Whether Secrets in the release's namespace register more; the services may then read the Secrets
   # there.
   enabled: false
-  # How many requests a second each pod sends to the API of one cluster in the long run.
+  # How many requests a second each service in each pod sends to the API of one cluster in the long
+  # run.
   requestsPerSecond: 200
   # How many of these requests may come at once after it was quiet.
   burst: 400
@@ -44,7 +50,20 @@ digestKey:
   # Key in that Secret; its value has 16 characters or more.
   key: digest-key
 
-# Watcher: Kubernetes → events.
+# The one process of the size `small`.
+operator:
+  # What the container asks for, and the most it gets.
+  resources:
+    # What the scheduler reserves.
+    requests:
+      cpu: 100m
+      memory: 160Mi
+    # Above the memory it is restarted, above the CPU slowed down.
+    limits:
+      cpu: "2"
+      memory: 768Mi
+
+# Watcher: Kubernetes → events. Of the size `replicated`.
 watcher:
   # Pods. Two do the same work at once, and NATS keeps one copy: none waits for the other to fail.
   replicas: 2
@@ -59,7 +78,7 @@ watcher:
       cpu: "1"
       memory: 512Mi
 
-# Worker: events → tasks → changes.
+# Worker: events → tasks → changes. The size `small` heeds `concurrency` and `exec` alone.
 worker:
   # Pods, where autoscaling is off. Each takes tasks as it has hands free.
   replicas: 2
@@ -68,7 +87,7 @@ worker:
   # Whether workers may run commands in pods, as an App with `role` or `leave` asks for. Who may do
   # that can read all that a pod can.
   exec: false
-  # More workers while tasks wait for one.
+  # More workers while tasks wait for one; needs the size `replicated`.
   autoscaling:
     # Whether the number of workers follows the load.
     enabled: false
@@ -95,7 +114,7 @@ worker:
       cpu: "2"
       memory: 512Mi
 
-# Observer: records → status and Kubernetes Events.
+# Observer: records → status and Kubernetes Events. Of the size `replicated`.
 observer:
   # Pods. They share the records between them, whatever their number.
   replicas: 2
@@ -113,7 +132,7 @@ observer:
 # NATS with JetStream: the message bus.
 nats:
   # URLs of an existing NATS, separated by commas, without credentials: `nats://…`, or `tls://…` for
-  # TLS. Empty: one is installed for Quorate, a single pod, for a first try.
+  # TLS. Empty: one is installed for Quorate, a single server.
   url: ""
   # Credentials for an existing NATS.
   auth:
@@ -137,7 +156,7 @@ nats:
     certKey: ""
     # Key in the Secret of the private key (PEM) of that certificate.
     keyKey: ""
-  # Image of the bundled NATS; any that has `nats-server`, `sh` and `chown` on its PATH.
+  # Image of the bundled NATS; any that has `nats-server`, `sh`, `sleep` and `chown` on its PATH.
   image:
     # Image without its tag.
     repository: docker.io/library/nats
@@ -171,8 +190,7 @@ nats:
 # Redis: the queue of tasks.
 redis:
   # URL of an existing Redis: `redis://…`, or `rediss://…` for TLS, without credentials. It must not
-  # evict (maxmemory-policy noeviction). Empty: one is installed for Quorate, a single pod, for a
-  # first try.
+  # evict (maxmemory-policy noeviction). Empty: one is installed for Quorate, a single server.
   url: ""
   # Credentials for an existing Redis.
   auth:
@@ -192,7 +210,7 @@ redis:
     certKey: ""
     # Key in the Secret of the private key (PEM) of that certificate.
     keyKey: ""
-  # Image of the bundled Redis; any that has `redis-server` on its PATH.
+  # Image of the bundled Redis; any that has `redis-server` and `sleep` on its PATH.
   image:
     # Image without its tag.
     repository: docker.io/library/redis
@@ -216,7 +234,8 @@ crds:
   # Whether they are part of this release. They stay, with all clusters, when it is uninstalled.
   install: true
 
-# Budgets of the services: draining a node takes one pod of a service at a time.
+# Budgets of the services of the size `replicated`: draining a node takes one pod of a service at a
+# time.
 podDisruptionBudgets:
   # Whether to make them.
   enabled: true

@@ -32,7 +32,11 @@ export function addUp(program: Command): void {
     )
     .option('-f, --file <file>', 'apply this file; may be given more than once', collect)
     .option('--dir <dir>', 'the folder for logs and data of this run', '.quorate')
-    .option('--workers <n>', 'how many workers to start', parseCount, 2)
+    .option(
+      '--workers <n>',
+      'start a watcher, so many workers and an observer, in place of one process for all',
+      parseCount,
+    )
     .option('--no-install', 'install nothing, only list what is missing')
     .addHelpText('after', help)
     .action(async (options: UpOptions, command: Command) => {

@@ -10,7 +10,7 @@ import { type ManagedProcess, manageProcess, type ProcessDefinition, type Proces
 import { sandbox } from './sandbox.ts';
 import { freePort, natsServer, redisServer } from './servers.ts';
 
-export type ServiceName = 'watcher' | 'worker' | 'observer';
+export type ServiceName = 'watcher' | 'worker' | 'observer' | 'operator';
 
 export interface StackOptions {
   /** Taken for this run alone; what the last run left in it is removed. */
@@ -18,7 +18,7 @@ export interface StackOptions {
   programs: ProgramPaths;
   /** How many workers; 2 by default. */
   workers?: number;
-  /** Which services to start; all by default. */
+  /** Which services to start; by default watcher, worker and observer, each by itself. */
   services?: readonly ServiceName[];
   /**
    * What the processes get. KUBECONFIG, NATS_URL and REDIS_URL in it are used instead of starting our own.
@@ -41,7 +41,7 @@ export interface Stack {
   natsUrl: string;
   redisUrl: string;
   dir: string;
-  /** In the order of their start: nats-server, redis-server, sandbox, watcher, worker-1, …, observer. */
+  /** In the order of their start: nats-server, redis-server, sandbox, then the services: watcher, worker-1, …, observer. */
   processes: readonly ManagedProcess[];
   /** The process of that name; throws where this stack has none. */
   process(name: string): ManagedProcess;

@@ -24,7 +24,8 @@ export interface UpOptions {
   example?: string;
   file?: string[];
   dir: string;
-  workers: number;
+  /** With it, the services are processes of their own; without, they are one. */
+  workers?: number;
   install: boolean;
 }
 
@@ -61,7 +62,8 @@ export async function up(options: UpOptions): Promise<void> {
   try {
     const images = await installedImages(engines.flatMap((engine) => engine.example?.servers ?? []));
     const { workers } = options;
-    stack = await startStack({ dir, programs, images, workers, report: say, signal: stop.signal });
+    const layout = workers === undefined ? { services: ['operator' as const] } : { workers };
+    stack = await startStack({ dir, programs, images, ...layout, report: say, signal: stop.signal });
     introduce(stack, given, say);
     await follow(stack, example, options.file ?? [], programs, { screen, say, signal: stop.signal });
   } catch (error) {

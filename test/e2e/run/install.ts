@@ -5,12 +5,16 @@ import { clusterKinds } from '../kinds.ts';
 
 /** Where the tests install Quorate. */
 export const operatorNamespace = 'quorate-e2e';
-/** What helm needs to be told to install Quorate from this image, as people do: with the values that the chart has. */
+/**
+ * What helm needs to be told to install Quorate from this image, with the values that the chart has. Each service has
+ * pods and an account of its own, so that its log and its rights can be judged.
+ */
 export function chartArguments(image: string, more: readonly string[]): string[] {
   const colon = image.lastIndexOf(':');
   return [
     ...['deploy/helm/quorate', '--namespace', operatorNamespace, '--wait', '--timeout', '3m'],
     ...['--set', `image.repository=${image.slice(0, colon)}`, '--set', `image.tag=${image.slice(colon + 1)}`],
+    ...['--set', 'size=replicated'],
     ...more,
   ];
 }

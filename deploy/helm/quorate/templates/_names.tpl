@@ -8,6 +8,30 @@
 {{ (index . 0).Release.Namespace }}-{{ include "quorate.name" . }}
 {{- end }}
 
+{{/* Not empty where all is in one pod. A release from before there were sizes, whose values are reused, stays as it is. */}}
+{{- define "quorate.isSmall" -}}
+{{- if eq (toString .Values.size) "small" }}true{{ end }}
+{{- end }}
+
+{{/* The part whose pods run a service or a bundled server: itself, or the operator. Takes (list $ "nats"). */}}
+{{- define "quorate.host" -}}
+{{- if include "quorate.isSmall" (index . 0) }}operator{{ else }}{{ index . 1 }}{{ end }}
+{{- end }}
+
+{{/* The labels that select those pods. Takes (list $ "nats"). */}}
+{{- define "quorate.hostSelector" -}}
+{{ include "quorate.selector" (list (index . 0) (include "quorate.host" .)) }}
+{{- end }}
+
+{{/*
+The name of the account that has the rights of a service: (list $ "watcher"). The operator takes that of the worker, so that
+a pass keeps its rights while the size changes.
+*/}}
+{{- define "quorate.account" -}}
+{{- $isShared := and (include "quorate.isSmall" (index . 0)) (has (index . 1) (list "watcher" "observer")) }}
+{{- include "quorate.name" (list (index . 0) (ternary (index . 1) "worker" (empty $isShared))) }}
+{{- end }}
+
 {{/* The labels by which a part's pods are selected. They can never change, so the version is not among them. */}}
 {{- define "quorate.selector" -}}
 app.kubernetes.io/name: quorate
@@ -20,7 +44,7 @@ app.kubernetes.io/component: {{ index . 1 }}
 app.kubernetes.io/version: {{ (index . 0).Chart.AppVersion | quote }}
 {{- end }}
 
-{{/* What the pods of the three services have in common, and NATS and Redis have not. */}}
+{{/* What the pods that run services have in common, and those of NATS or Redis alone have not. */}}
 {{- define "quorate.servicesSelector" -}}
 app.kubernetes.io/name: quorate
 app.kubernetes.io/instance: {{ .Release.Name }}
@@ -36,6 +60,9 @@ app.kubernetes.io/part-of: quorate-services
 {{- define "quorate.autoscaler" -}}
 {{- with .Values.worker.autoscaling }}
 {{- if .enabled }}
+{{- if include "quorate.isSmall" $ }}
+{{- fail "worker.autoscaling adds pods of workers, which the size small has not: set size=replicated, too" }}
+{{- end }}
 {{- if eq .kind "auto" }}
 {{- ternary "keda" "hpa" ($.Capabilities.APIVersions.Has "keda.sh/v1alpha1") }}
 {{- else }}

@@ -37,6 +37,11 @@ securityContext:
 terminationMessagePolicy: FallbackToLogsOnError
 {{- end }}
 
+{{/* How often a container is probed. Traffic waits for no small pod, and probes are much of what it does at rest. */}}
+{{- define "quorate.probeSeconds" -}}
+{{ if include "quorate.isSmall" . }}10{{ else }}5{{ end }}
+{{- end }}
+
 {{- define "quorate.image" -}}
 image: "{{ .repository }}:{{ .tag }}"
 imagePullPolicy: {{ .pullPolicy }}

@@ -6,6 +6,7 @@ quorate.SERVICE.rules on objects in namespaces, and quorate.SERVICE.clusterRules
 {{- $root := index . 0 }}
 {{- $rules := include (printf "quorate.%s.rules" (index . 1)) $root }}
 {{- $clusterRules := include (printf "quorate.%s.clusterRules" (index . 1)) $root }}
+{{- if eq (include "quorate.account" .) (include "quorate.name" .) }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -14,6 +15,7 @@ metadata:
   labels:
     {{- include "quorate.labels" . | nindent 4 }}
 automountServiceAccountToken: false
+{{- end }}
 {{- range $root.Values.namespaces }}
 ---
 {{- include "quorate.role" (dict "name" $ "kind" "Role" "namespace" . "rules" $rules) }}
@@ -53,7 +55,7 @@ roleRef:
   name: {{ include "quorate.clusterName" $.name }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "quorate.name" $.name }}
+    name: {{ include "quorate.account" $.name }}
     namespace: {{ $root.Release.Namespace }}
 {{- end }}
 {{- end }}

@@ -1,18 +1,19 @@
 {{/*
-A bundled server, NATS or Redis: one pod and its service, for a first try. Quorate needs nothing of what it stores, and
-fills an empty one again from the Kubernetes API. Takes a map: root, server, port, healthPort (where it has one),
-command (as YAML), probe (as YAML), config (what is in the ConfigMap of its name, where it has one), persistence (the
-values of the claim of its name, where it may have one).
+A bundled server, NATS or Redis. Quorate needs nothing of what it stores, and fills an empty one again from the Kubernetes
+API. All templates here take a map: root, server, port, healthPort (where it has one), command (as YAML), probe (as YAML),
+config (what is in the ConfigMap of its name, where it has one), persistence (the values of the claim of its name, where it may
+have one), isPrivate (where no other pod may reach it).
 */}}
+
+{{/* Its service and its claim, which are the same in both sizes, and its pod where it has one of its own. */}}
 {{- define "quorate.server" -}}
 {{- $name := list .root .server }}
 {{- $values := index .root.Values .server }}
 {{- $persistence := .persistence | default (dict "enabled" false) }}
-{{- /* Two names: an API server may merge an old and a new volume of one name to an invalid one that is both. */}}
-{{- $volume := ternary "claim" "scratch" $persistence.enabled }}
 {{- if or $values.auth.existingSecret $values.tls.existingSecret }}
 {{- fail (printf "%[1]s.auth and %[1]s.tls are for a server that exists: set %[1]s.url, too" .server) }}
 {{- end }}
+{{- if not .isPrivate }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -21,13 +22,18 @@ metadata:
   labels:
     {{- include "quorate.labels" $name | nindent 4 }}
 spec:
+  {{- if include "quorate.isSmall" .root }}
+  # The server answers also while the operator beside it waits for something else.
+  publishNotReadyAddresses: true
+  {{- end }}
   selector:
-    {{- include "quorate.selector" $name | nindent 4 }}
+    {{- include "quorate.hostSelector" $name | nindent 4 }}
   ports:
     - name: {{ .server }}
       port: {{ .port }}
       targetPort: {{ .server }}
       protocol: TCP
+{{- end }}
 {{- if $persistence.enabled }}
 ---
 # Not of the StatefulSet's own, whose templates for claims can never change.
@@ -47,6 +53,7 @@ spec:
     requests:
       storage: {{ $persistence.size }}
 {{- end }}
+{{- if not (include "quorate.isSmall" .root) }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -76,79 +83,112 @@ spec:
     spec:
       {{- include "quorate.pod" .root | nindent 6 }}
       automountServiceAccountToken: false
-      {{- if and $persistence.enabled $persistence.chown .root.Values.runAsUser }}
+      {{- with include "quorate.serverOwnsVolume" . }}
       initContainers:
-        # Some volumes ignore fsGroup, and belong to root.
-        - name: chown
-          {{- include "quorate.image" $values.image | nindent 10 }}
-          # A server of NFS may refuse it; what is writable for all does without.
-          command: [sh, -c, "chown {{ .root.Values.runAsUser }}:{{ .root.Values.runAsUser }} /data || true"]
-          securityContext:
-            runAsNonRoot: false
-            runAsUser: 0
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
-              add: [CHOWN]
-          resources:
-            {{- toYaml $values.resources | nindent 12 }}
-          volumeMounts:
-            - name: {{ $volume }}
-              mountPath: /data
+        {{- . | trim | nindent 8 }}
       {{- end }}
       containers:
-        - name: {{ .server }}
-          {{- include "quorate.image" $values.image | nindent 10 }}
-          command:
-            {{- .command | nindent 12 }}
-          ports:
-            - name: {{ .server }}
-              containerPort: {{ .port }}
-              protocol: TCP
-            {{- with .healthPort }}
-            - name: health
-              containerPort: {{ . }}
-              protocol: TCP
-            {{- end }}
-          # What it has stored may take long to read. To end it meanwhile would begin that anew.
-          startupProbe:
-            {{- .probe | nindent 12 }}
-            periodSeconds: 2
-            timeoutSeconds: 3
-            failureThreshold: 900
-          livenessProbe:
-            {{- .aliveProbe | default .probe | nindent 12 }}
-            periodSeconds: 5
-            timeoutSeconds: 3
-            failureThreshold: 12
-          readinessProbe:
-            {{- .probe | nindent 12 }}
-            periodSeconds: 5
-            timeoutSeconds: 3
-            failureThreshold: 3
-          resources:
-            {{- toYaml $values.resources | nindent 12 }}
-          {{- include "quorate.container" .root | nindent 10 }}
-          volumeMounts:
-            - name: {{ $volume }}
-              mountPath: /data
-            {{- if .config }}
-            - name: config
-              mountPath: /etc/{{ .server }}
-              readOnly: true
-            {{- end }}
+        {{- include "quorate.serverContainer" . | nindent 8 }}
       volumes:
-        - name: {{ $volume }}
-          {{- if $persistence.enabled }}
-          persistentVolumeClaim:
-            claimName: {{ include "quorate.name" $name }}
-          {{- else }}
-          emptyDir: {}
-          {{- end }}
-        {{- if .config }}
-        - name: config
-          configMap:
-            name: {{ include "quorate.name" $name }}
-        {{- end }}
+        {{- include "quorate.serverVolumes" . | nindent 8 }}
+{{- end }}
+{{- end }}
+
+{{/* The name of its volume. Two names: an API server may merge an old and a new volume of one name to one that is both. */}}
+{{- define "quorate.serverVolume" -}}
+{{ .server }}-{{ if (.persistence).enabled }}claim{{ else }}scratch{{ end }}
+{{- end }}
+
+{{/* The container that makes its volume its own, as an item of a list; empty where none is wanted. */}}
+{{- define "quorate.serverOwnsVolume" -}}
+{{- $values := index .root.Values .server }}
+{{- if and (.persistence).enabled (.persistence).chown .root.Values.runAsUser }}
+# Some volumes ignore fsGroup, and belong to root.
+- name: chown
+  {{- include "quorate.image" $values.image | nindent 2 }}
+  # A server of NFS may refuse it; what is writable for all does without.
+  command: [sh, -c, "chown {{ .root.Values.runAsUser }}:{{ .root.Values.runAsUser }} /data || true"]
+  securityContext:
+    runAsNonRoot: false
+    runAsUser: 0
+    allowPrivilegeEscalation: false
+    readOnlyRootFilesystem: true
+    capabilities:
+      drop: [ALL]
+      add: [CHOWN]
+  resources:
+    {{- toYaml $values.resources | nindent 4 }}
+  volumeMounts:
+    - name: {{ include "quorate.serverVolume" . }}
+      mountPath: /data
+{{- end }}
+{{- end }}
+
+{{/* Its container, as an item of a list. */}}
+{{- define "quorate.serverContainer" -}}
+{{- $values := index .root.Values .server -}}
+- name: {{ .server }}
+  {{- include "quorate.image" $values.image | nindent 2 }}
+  command:
+    {{- .command | nindent 4 }}
+  ports:
+    - name: {{ .server }}
+      containerPort: {{ .port }}
+      protocol: TCP
+    {{- with .healthPort }}
+    - name: health
+      containerPort: {{ . }}
+      protocol: TCP
+    {{- end }}
+  # What it has stored may take long to read. To end it meanwhile would begin that anew.
+  startupProbe:
+    {{- .probe | nindent 4 }}
+    periodSeconds: 2
+    timeoutSeconds: 3
+    failureThreshold: 900
+  livenessProbe:
+    {{- .aliveProbe | default .probe | nindent 4 }}
+    periodSeconds: {{ include "quorate.probeSeconds" .root }}
+    timeoutSeconds: 3
+    failureThreshold: 12
+  readinessProbe:
+    {{- .probe | nindent 4 }}
+    periodSeconds: {{ include "quorate.probeSeconds" .root }}
+    timeoutSeconds: 3
+    failureThreshold: 3
+  {{- if include "quorate.isSmall" .root }}
+  lifecycle:
+    # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+    preStop:
+      exec:
+        command: [sleep, "3"]
+  {{- end }}
+  resources:
+    {{- toYaml $values.resources | nindent 4 }}
+  {{- include "quorate.container" .root | nindent 2 }}
+  volumeMounts:
+    - name: {{ include "quorate.serverVolume" . }}
+      mountPath: /data
+    {{- if .config }}
+    - name: {{ .server }}-config
+      mountPath: /etc/{{ .server }}
+      readOnly: true
+    {{- end }}
+{{- end }}
+
+{{/* Its volumes, as items of a list. */}}
+{{- define "quorate.serverVolumes" -}}
+{{- $name := list .root .server -}}
+- name: {{ include "quorate.serverVolume" . }}
+  {{- if (.persistence).enabled }}
+  persistentVolumeClaim:
+    claimName: {{ include "quorate.name" $name }}
+  {{- else }}
+  emptyDir: {}
+  {{- end }}
+{{- if .config }}
+- name: {{ .server }}-config
+  configMap:
+    name: {{ include "quorate.name" $name }}
+{{- end }}
 {{- end }}

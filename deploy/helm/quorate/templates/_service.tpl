@@ -4,7 +4,6 @@ environment (more of it, as YAML).
 */}}
 {{- define "quorate.deployment" -}}
 {{- $name := list .root .service }}
-{{- $secrets := include "quorate.mountedSecrets" $name | fromYaml }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -41,60 +40,71 @@ spec:
               {{- include "quorate.selector" $name | nindent 14 }}
         {{- end }}
       containers:
-        - name: {{ .service }}
-          {{- $image := .root.Values.image }}
-          {{- include "quorate.image" (merge (dict "tag" ($image.tag | default .root.Chart.AppVersion)) $image) | nindent 10 }}
-          # In so small a container Node collects young garbage in 1 MiB, which takes a busy worker a fifth of its time.
-          command: [node, --max-semi-space-size=16, /app/services/{{ .service }}/main.ts]
-          env:
-            {{- include "quorate.settings" .root | nindent 12 }}
-            {{- with .environment }}
-            {{- . | trim | nindent 12 }}
-            {{- end }}
-          ports:
-            - name: http
-              containerPort: 8080
-              protocol: TCP
-          # On a busy node a service may take a minute to begin; to end it before would begin that anew.
-          startupProbe:
-            httpGet:
-              path: /livez
-              port: http
-            periodSeconds: 5
-            timeoutSeconds: 5
-            failureThreshold: 60
-          livenessProbe:
-            httpGet:
-              path: /livez
-              port: http
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
-          readinessProbe:
-            httpGet:
-              path: /readyz
-              port: http
-            periodSeconds: 5
-            timeoutSeconds: 3
-          resources:
-            {{- toYaml (index .root.Values .service).resources | nindent 12 }}
-          {{- include "quorate.container" .root | nindent 10 }}
-          {{- if $secrets }}
-          volumeMounts:
-            {{- range $volume, $secret := $secrets }}
-            - name: {{ $volume }}
-              mountPath: /etc/quorate/{{ $volume }}
-              readOnly: true
-            {{- end }}
-          {{- end }}
-      {{- if $secrets }}
+        {{- include "quorate.serviceContainer" . | nindent 8 }}
+      {{- with include "quorate.secretVolumes" $name }}
       volumes:
-        {{- range $volume, $secret := $secrets }}
-        - name: {{ $volume }}
-          secret:
-            secretName: {{ $secret }}
-        {{- end }}
+        {{- . | trim | nindent 8 }}
       {{- end }}
+{{- end }}
+
+{{/* The container of a service, as an item of a list. Takes what quorate.deployment takes. */}}
+{{- define "quorate.serviceContainer" -}}
+{{- $secrets := include "quorate.mountedSecrets" (list .root .service) | fromYaml -}}
+- name: {{ .service }}
+  {{- $image := .root.Values.image }}
+  {{- include "quorate.image" (merge (dict "tag" ($image.tag | default .root.Chart.AppVersion)) $image) | nindent 2 }}
+  # In so small a container Node collects young garbage in 1 MiB, which takes a busy worker a fifth of its time.
+  command: [node, --max-semi-space-size=16, /app/services/{{ .service }}/main.ts]
+  env:
+    {{- include "quorate.settings" .root | nindent 4 }}
+    {{- with .environment }}
+    {{- . | trim | nindent 4 }}
+    {{- end }}
+  ports:
+    - name: http
+      containerPort: 8080
+      protocol: TCP
+  # On a busy node a service may take a minute to begin; to end it before would begin that anew.
+  startupProbe:
+    httpGet:
+      path: /livez
+      port: http
+    periodSeconds: 5
+    timeoutSeconds: 5
+    failureThreshold: 60
+  livenessProbe:
+    httpGet:
+      path: /livez
+      port: http
+    periodSeconds: 10
+    timeoutSeconds: 5
+    failureThreshold: 6
+  readinessProbe:
+    httpGet:
+      path: /readyz
+      port: http
+    periodSeconds: {{ include "quorate.probeSeconds" .root }}
+    timeoutSeconds: 3
+  resources:
+    {{- toYaml (index .root.Values .service).resources | nindent 4 }}
+  {{- include "quorate.container" .root | nindent 2 }}
+  {{- if $secrets }}
+  volumeMounts:
+    {{- range $volume, $secret := $secrets }}
+    - name: {{ $volume }}
+      mountPath: /etc/quorate/{{ $volume }}
+      readOnly: true
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{/* The volumes of the Secrets that a service mounts, as items of a list: (list $ "watcher"). */}}
+{{- define "quorate.secretVolumes" -}}
+{{- range $volume, $secret := include "quorate.mountedSecrets" . | fromYaml }}
+- name: {{ $volume }}
+  secret:
+    secretName: {{ $secret }}
+{{- end }}
 {{- end }}
 
 {{/* The budget of a service of several pods: (list $ "watcher"). */}}

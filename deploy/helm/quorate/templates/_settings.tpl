@@ -1,3 +1,8 @@
+{{/* Where a bundled server is, for a pod beside it or for any other: (list $ "nats" 4222). */}}
+{{- define "quorate.bundledUrl" -}}
+{{ index . 1 }}://{{ if (index . 0).isBesideServers }}127.0.0.1{{ else }}{{ include "quorate.name" . }}{{ end }}:{{ index . 2 }}
+{{- end }}
+
 {{/* The environment of every service. */}}
 {{- define "quorate.settings" -}}
 - name: QUORATE_KUBE
@@ -19,7 +24,7 @@
 - name: QUORATE_HTTP_PORT
   value: "8080"
 - name: NATS_URL
-  value: {{ .Values.nats.url | default (printf "nats://%s:4222" (include "quorate.name" (list . "nats"))) | quote }}
+  value: {{ .Values.nats.url | default (include "quorate.bundledUrl" (list . "nats" 4222)) | quote }}
 {{- with .Values.nats.auth }}
 {{- include "quorate.secretSetting" (list "NATS_USER" .existingSecret .userKey) }}
 {{- include "quorate.secretSetting" (list "NATS_PASSWORD" .existingSecret .passwordKey) }}
@@ -52,7 +57,7 @@
 {{/* The environment of services that use Redis. */}}
 {{- define "quorate.redisSettings" -}}
 - name: REDIS_URL
-  value: {{ .Values.redis.url | default (printf "redis://%s:6379" (include "quorate.name" (list . "redis"))) | quote }}
+  value: {{ .Values.redis.url | default (include "quorate.bundledUrl" (list . "redis" 6379)) | quote }}
 {{- with .Values.redis.auth }}
 {{- include "quorate.secretSetting" (list "REDIS_USERNAME" .existingSecret .usernameKey) }}
 {{- include "quorate.secretSetting" (list "REDIS_PASSWORD" .existingSecret .passwordKey) }}
@@ -92,7 +97,7 @@ nats-auth: {{ $root.Values.nats.auth.existingSecret }}
 {{- with $root.Values.nats.tls.existingSecret }}
 nats-tls: {{ . }}
 {{- end }}
-{{- if eq (index . 1) "worker" }}
+{{- if has (index . 1) (list "worker" "operator") }}
 {{- with $root.Values.redis.tls.existingSecret }}
 redis-tls: {{ . }}
 {{- end }}

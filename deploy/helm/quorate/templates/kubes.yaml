@@ -23,7 +23,7 @@ roleRef:
   name: {{ include "quorate.name" $name }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "quorate.name" (list $ $service) }}
+    name: {{ include "quorate.account" (list $ $service) }}
     namespace: {{ $.Release.Namespace }}
 {{- end }}
 {{- end }}

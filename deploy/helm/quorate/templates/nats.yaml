@@ -8,6 +8,19 @@ jetstream {
   max_file_store: 2560MB
 }
 {{- end }}
+{{/* The bundled NATS, as the templates of a server take it but for the root. */}}
+{{- define "quorate.nats" -}}
+{{ toYaml (dict
+  "server" "nats"
+  "port" 4222
+  "healthPort" 8222
+  "config" (include "quorate.natsConfig" .)
+  "persistence" .Values.nats.persistence
+  "command" (toYaml (list "nats-server" "--config" "/etc/nats/nats.conf"))
+  "probe" (toYaml (dict "httpGet" (dict "path" "/healthz" "port" "health")))
+  "aliveProbe" (toYaml (dict "httpGet" (dict "path" "/healthz?js-enabled-only=true" "port" "health")))
+) }}
+{{- end }}
 {{- if not .Values.nats.url }}
 {{- $name := list $ "nats" }}
 apiVersion: v1
@@ -21,15 +34,5 @@ data:
   nats.conf: |
     {{- include "quorate.natsConfig" . | nindent 4 }}
 ---
-{{ include "quorate.server" (dict
-  "root" $
-  "server" "nats"
-  "port" 4222
-  "healthPort" 8222
-  "config" (include "quorate.natsConfig" .)
-  "persistence" .Values.nats.persistence
-  "command" (toYaml (list "nats-server" "--config" "/etc/nats/nats.conf"))
-  "probe" (toYaml (dict "httpGet" (dict "path" "/healthz" "port" "health")))
-  "aliveProbe" (toYaml (dict "httpGet" (dict "path" "/healthz?js-enabled-only=true" "port" "health")))
-) }}
+{{ include "quorate.server" (set (include "quorate.nats" . | fromYaml) "root" $) }}
 {{- end }}

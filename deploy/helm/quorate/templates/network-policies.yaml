@@ -2,9 +2,10 @@
 {{- $policies := .Values.networkPolicies }}
 {{- $release := dict "app.kubernetes.io/name" "quorate" "app.kubernetes.io/instance" .Release.Name }}
 {{- $services := include "quorate.servicesSelector" . | fromYaml }}
-{{- $worker := include "quorate.selector" (list $ "worker") | fromYaml }}
-{{- $nats := include "quorate.selector" (list $ "nats") | fromYaml }}
+{{- $worker := include "quorate.hostSelector" (list $ "worker") | fromYaml }}
+{{- $nats := include "quorate.hostSelector" (list $ "nats") | fromYaml }}
 {{- $redis := include "quorate.selector" (list $ "redis") | fromYaml }}
+{{- $isRedisBeside := and (include "quorate.isSmall" .) (not .Values.redis.url) }}
 {{- include "quorate.networkPolicy" (list $ "default-deny" $release) }}
   policyTypes: [Ingress, Egress]
 ---
@@ -36,7 +37,9 @@
 {{- include "quorate.networkPolicy" (list $ "worker" $worker) }}
   policyTypes: [Egress]
   egress:
+    {{- if not $isRedisBeside }}
     {{- include "quorate.serverEgress" (list .Values.redis.url $redis 6379) | nindent 4 }}
+    {{- end }}
     # The members of the database clusters. Each database has ports of its own.
     - to:
         - namespaceSelector: {}
@@ -59,7 +62,7 @@
       ports:
         - port: 4222
 {{- end }}
-{{- if not .Values.redis.url }}
+{{- if not (or .Values.redis.url $isRedisBeside) }}
 ---
 {{- include "quorate.networkPolicy" (list $ "redis" $redis) }}
   policyTypes: [Ingress]

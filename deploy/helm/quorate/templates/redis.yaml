@@ -1,10 +1,15 @@
-{{- if not .Values.redis.url }}
-{{- /* Without a password, protected mode would refuse all but the pod itself; NetworkPolicies admit the workers. */}}
-{{ include "quorate.server" (dict
-  "root" $
+{{/* The bundled Redis, as the templates of a server take it but for the root. */}}
+{{- define "quorate.redis" -}}
+{{- /* Without a password, protected mode refuses all but the pod itself. Workers of their own are admitted by NetworkPolicies. */}}
+{{- $isPrivate := not (empty (include "quorate.isSmall" .)) }}
+{{- toYaml (dict
   "server" "redis"
   "port" 6379
-  "command" (toYaml (list "redis-server" "--dir" "/data" "--appendonly" "yes" "--save" "" "--maxmemory-policy" "noeviction" "--protected-mode" "no"))
+  "isPrivate" $isPrivate
+  "command" (toYaml (list "redis-server" "--dir" "/data" "--appendonly" "yes" "--save" "" "--maxmemory-policy" "noeviction" "--protected-mode" (ternary "yes" "no" $isPrivate)))
   "probe" (toYaml (dict "tcpSocket" (dict "port" "redis")))
 ) }}
+{{- end }}
+{{- if not .Values.redis.url }}
+{{ include "quorate.server" (set (include "quorate.redis" . | fromYaml) "root" $) }}
 {{- end }}

@@ -4,6 +4,7 @@
 {{- define "quorate.watcher.clusterRules" }}
 {{- include "quorate.watcher.definitionRules" . }}
 {{- end }}
+{{- if not (include "quorate.isSmall" .) }}
 {{ include "quorate.deployment" (dict
   "root" $
   "service" "watcher"
@@ -12,5 +13,6 @@
 ) }}
 ---
 {{ include "quorate.budget" (list $ "watcher") }}
+{{- end }}
 ---
 {{ include "quorate.rights" (list $ "watcher") }}

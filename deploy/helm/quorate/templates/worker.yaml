@@ -23,6 +23,7 @@
 - name: QUORATE_CLUSTER_WIDE
   value: {{ .Values.clusterWide }}
 {{- end }}
+{{- if not (include "quorate.isSmall" .) }}
 {{- $replicas := dict "replicas" .Values.worker.replicas }}
 {{- if include "quorate.autoscaler" . }}
 {{- $replicas = dict }}
@@ -34,5 +35,6 @@
 )) }}
 ---
 {{ include "quorate.budget" (list $ "worker") }}
+{{- end }}
 ---
 {{ include "quorate.rights" (list $ "worker") }}

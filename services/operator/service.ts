@@ -1,0 +1,33 @@
+import type { Engine } from '../../libs/engine/contract.ts';
+import { digestKeyOf } from '../../libs/service/digest-key.ts';
+import type { Check } from '../../libs/service/health.ts';
+import type { Service } from '../../libs/service/run.ts';
+import { observerService } from '../observer/service.ts';
+import { watcherService } from '../watcher/service.ts';
+import { workerService } from '../worker/service.ts';
+import type { workerSettings } from '../worker/settings.ts';
+
+/**
+ * The operator: watcher, worker and observer in one process. Each has its own connections, and they speak over the bus as
+ * they do apart. It takes the settings of the worker, which include those of the other two. Where one fails, all end.
+ */
+export function operatorService(engines: Engine[]): Service<typeof workerSettings> {
+  const parts = {
+    watcher: watcherService(engines),
+    worker: workerService(engines),
+    observer: observerService(engines),
+  };
+  return async ({ config: given, log, health, ...context }) => {
+    const config = { ...given, QUORATE_DIGEST_KEY: digestKeyOf(given) };
+    const begun = new Map<string, Record<string, Check>>();
+    const running = Object.entries(parts).map(([part, run]) => {
+      const ready = (checks: Record<string, Check>) => {
+        begun.set(part, checks);
+        // The worker needs every server that the others need, so a probe asks each of them once.
+        if (begun.size === Object.keys(parts).length) health.ready(begun.get('worker') ?? {});
+      };
+      return run({ ...context, config, log: log.child({ part }), health: { ...health, ready } });
+    });
+    await Promise.all(running);
+  };
+}

@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { until } from '../../wait.ts';
+import { realBenchOf } from '../bench/bench.ts';
+import { helmOf, releaseName } from '../bench/helm.ts';
+import { createCluster } from '../cluster.ts';
+import { morePasses } from '../passes.ts';
+import { openStage } from '../stage.ts';
+import { assertUntouched, fingerprint } from '../untouched.ts';
+
+const seen = await openStage();
+const { stage, watched } = seen;
+const { operatorNamespace: namespace } = realBenchOf(stage);
+const helm = helmOf(stage.bench);
+const here = ['--namespace', namespace];
+
+const resize = (size: string) =>
+  helm(
+    ...['upgrade', releaseName, 'deploy/helm/quorate', '--reuse-values', ...here],
+    ...['--wait', '--timeout', '4m', '--set', `size=${size}`],
+  );
+
+/** Waits until the history, as the command line in that workload reads it, tells how the first pod came to be. */
+const remembers = (workload: string) =>
+  until(
+    `${workload} tells the history`,
+    () =>
+      stage
+        .kubectl(
+          'exec',
+          ...here,
+          workload,
+          '--',
+          'quorate',
+          'why',
+          'pod/kept-1',
+          '--namespace',
+          stage.namespace,
+        )
+        .then(
+          (told) => /did createPod/.test(told),
+          () => false,
+        ),
+    60_000,
+  );
+
+test('Quorate becomes one pod and several again, under a cluster that notices nothing', async (t) => {
+  const cluster = await createCluster(seen, t, 'kept', { size: 1 });
+  const before = await fingerprint(stage, 'kept');
+
+  await resize('small');
+  const pods = await stage.kubectl('get', 'pods', ...here, '--output', 'name');
+  assert.match(pods, /^pod\/quorate-operator-0$/m);
+  assert.doesNotMatch(pods, /nats|redis|worker/, 'it has begun when those had ended');
+  await remembers('statefulset/quorate-operator');
+  await morePasses(stage, watched, 'kept', 1);
+  await assertUntouched(stage, 'kept', before);
+  // That takes the rights of all three services.
+  const other = await createCluster(seen, t, 'other', { size: 1 });
+  await other.finish();
+
+  await resize('replicated');
+  assert.doesNotMatch(await stage.kubectl('get', 'pods', ...here, '--output', 'name'), /operator/);
+  await remembers('deployment/quorate-worker');
+  await morePasses(stage, watched, 'kept', 1);
+  await assertUntouched(stage, 'kept', before);
+  await cluster.finish();
+});
