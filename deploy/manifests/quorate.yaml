@@ -6104,7 +6104,7 @@ spec:
           image: "quorate:0.1.0"
           imagePullPolicy: IfNotPresent
           # In so small a container Node collects young garbage in 1 MiB, which takes a busy worker a fifth of its time.
-          command: [node, --max-semi-space-size=16, /app/services/operator/main.ts]
+          command: [node, --max-semi-space-size=4, /app/services/operator/main.ts]
           env:
             - name: QUORATE_KUBE
               value: "local"

@@ -1,8 +1,5 @@
-// The x509 library needs this to be loaded before it.
-import 'reflect-metadata';
 import { createPrivateKey, createPublicKey, randomBytes, webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';
-import * as x509 from '@peculiar/x509';
 
 /** Makes certificates. All texts are PEM. */
 
@@ -46,7 +43,7 @@ export async function createAuthority(
   validity: Validity,
   key?: string,
 ): Promise<Authority> {
-  x509.cryptoProvider.set(webcrypto);
+  const x509 = await openLibrary();
   const keys = key === undefined ? await newKeys() : await keysOf(key);
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
     ...validity,
@@ -65,7 +62,7 @@ export async function createAuthority(
 
 /** An authority that was made before. */
 export async function authorityOf(identity: Identity): Promise<Authority> {
-  x509.cryptoProvider.set(webcrypto);
+  const x509 = await openLibrary();
   const own = new x509.X509Certificate(identity.certificate);
   const ownKeys = await keysOf(identity.key);
   return {
@@ -100,6 +97,15 @@ export async function createLocalServer(now: Date): Promise<Identity & { authori
   const wanted: Wanted = { commonName: 'quorate-sandbox-api', usages: ['server'], names };
   const issued = await authority.issue(wanted);
   return { authority: authority.certificate, ...issued };
+}
+
+/** Loads the library when the first certificate is made: who makes none is spared its memory. */
+async function openLibrary() {
+  // The library needs this to be loaded before it.
+  await import('reflect-metadata');
+  const x509 = await import('@peculiar/x509');
+  x509.cryptoProvider.set(webcrypto);
+  return x509;
 }
 
 /** Positive, and never the same twice. */

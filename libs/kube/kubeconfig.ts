@@ -1,8 +1,8 @@
 import type { RequestOptions } from 'node:https';
-import { createRequire } from 'node:module';
 import type { KubeConfig } from '@kubernetes/client-node';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import type { CredentialsSource } from './credentials.ts';
+import { openLibrary } from './library.ts';
 
 /** What the client library assumes where it finds no kubeconfig at all. */
 const nothingFound = 'http://localhost:8080';
@@ -35,7 +35,7 @@ export function kubeconfigCredentials(given: KubeconfigSource): CredentialsSourc
 /** The YAML of a kubeconfig as plain data; throws CONFIG_INVALID, and quotes nothing of it. */
 export function parseKubeconfig(text: string): unknown {
   try {
-    return openLibrary().loadYaml(text);
+    return openLibrary().parseYaml(text);
   } catch {
     // The parser's message quotes the text, which may hold the token.
     throw new QuorateError('CONFIG_INVALID', 'kubeconfig: it is no YAML');
@@ -64,14 +64,6 @@ function loadKubeConfig({ path, text }: KubeconfigSource): KubeConfig {
     );
   }
   return config;
-}
-
-/**
- * Loads the library here and not at the top: with the classes of all of Kubernetes it takes as long as all the rest
- * of a service, and in a pod nothing of it is needed.
- */
-function openLibrary(): typeof import('@kubernetes/client-node') {
-  return createRequire(import.meta.url)('@kubernetes/client-node');
 }
 
 function serverOf(config: KubeConfig): string {

@@ -4,7 +4,11 @@ import { version } from './version.ts';
 /** The metrics of one process: those of the process itself, and what runs in it. Services add their own. */
 export function createMetrics(service: string): Registry {
   const registry = new Registry();
-  collectDefaultMetrics({ register: registry });
+  // To measure the delays of the event loop wakes an idle process a hundred times a second. That cannot be turned off, only
+  // made rare, and then the numbers mean nothing. `nodejs_eventloop_lag_seconds` is measured at each scrape, and stays.
+  collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: 3_600_000 });
+  for (const which of ['min', 'max', 'mean', 'stddev', 'p50', 'p90', 'p99'])
+    registry.removeSingleMetric(`nodejs_eventloop_lag_${which}_seconds`);
   new Gauge({
     name: 'quorate_build_info',
     help: 'Always 1; says which service in which version runs on which Node',

@@ -243,7 +243,11 @@ describe('the chart', () => {
     });
     schema.parse(Object.fromEntries(given));
     const main = `/app/services/${container.name}/main.ts`;
-    assert.deepEqual(container.command, ['node', '--max-semi-space-size=16', main]);
+    assert.deepEqual(container.command, [
+      'node',
+      `--max-semi-space-size=${container.name === 'operator' ? 4 : 16}`,
+      main,
+    ]);
     // So that the watcher takes none of Quorate's own pods for a member.
     assert.notEqual(spec.template.metadata.labels[labels.managedBy], labels.managedByValue);
   });

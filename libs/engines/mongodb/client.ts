@@ -1,10 +1,11 @@
-import { type Document, MongoClient, MongoServerError } from 'mongodb';
+import type { Document } from 'mongodb';
 import { messageOf, QuorateError } from '../../errors/catalogue.ts';
 import type { MemberOptions, TrustedName } from '../../members/credentials.ts';
 import type { Connection } from '../../members/engine.ts';
 import { addressOf } from '../../members/names.ts';
 import type { AccessKeeper } from '../../members/steps/access.ts';
 import { accessKeeper, accessOf, app, type KnownUser } from './access.ts';
+import { driver } from './driver.ts';
 import { mongoError } from './errors.ts';
 import { clientPort, setName } from './ports.ts';
 import { type MemberFact, type MemberState, nameOf, type SetFact } from './said.ts';
@@ -90,6 +91,7 @@ const clientsOf = (users: KnownUser[]) => ({
 });
 
 export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', tls }) => {
+  const { MongoClient, MongoServerError } = driver();
   const client = new MongoClient(`mongodb://${addressOf(ip, clientPort)}`, {
     ...{ directConnection: true, appName: 'quorate', maxPoolSize: 1 },
     ...{ serverSelectionTimeoutMS: timeoutMs, connectTimeoutMS: timeoutMs, socketTimeoutMS: timeoutMs },

@@ -1,9 +1,10 @@
 import { Readable } from 'node:stream';
-import { BSON, MongoClient, type Timestamp } from 'mongodb';
+import type { MongoClient, Timestamp } from 'mongodb';
 import type { Access, CopyPart } from '../../engine/copying.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import type { Names } from '../../members/backup/lasting.ts';
 import { tlsOptions } from './client.ts';
+import { driver } from './driver.ts';
 import { mongoError } from './errors.ts';
 
 /**
@@ -27,7 +28,7 @@ interface Found {
 }
 
 const connectTo = (endpoint: string, { password = '', tls }: Access) =>
-  new MongoClient(`mongodb://${endpoint}`, {
+  new (driver().MongoClient)(`mongodb://${endpoint}`, {
     ...{ directConnection: true, appName: 'quorate-backup', readPreference: 'secondaryPreferred' },
     ...{ auth: { username: '__system', password }, authSource: 'local', authMechanism: 'SCRAM-SHA-256' },
     ...{ serverSelectionTimeoutMS: 5000, readConcern: { level: 'majority' }, promoteValues: false },
@@ -98,7 +99,9 @@ export async function dumpOf(
   const text = (name: string, value: object): CopyPart => ({
     name,
     open: () =>
-      Readable.from([Buffer.from(BSON.EJSON.stringify(value, { relaxed: false }))], { objectMode: false }),
+      Readable.from([Buffer.from(driver().BSON.EJSON.stringify(value, { relaxed: false }))], {
+        objectMode: false,
+      }),
   });
 
   const client = connect();

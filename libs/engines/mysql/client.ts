@@ -1,10 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  type ConnectionOptions,
-  createConnection,
-  type RowDataPacket,
-  type Connection as Session,
-} from 'mysql2/promise';
+import type { ConnectionOptions, RowDataPacket, Connection as Session } from 'mysql2/promise';
 import { messageOf } from '../../errors/catalogue.ts';
 import { noAccess } from '../../members/access.ts';
 import type { MemberOptions } from '../../members/credentials.ts';
@@ -13,6 +8,7 @@ import type { Passwords } from '../../members/password.ts';
 import type { AccessKeeper } from '../../members/steps/access.ts';
 import { accessKeeper, keptDatabases, keptUsers } from './access.ts';
 import { clientPort, membersUser } from './begin.ts';
+import { createConnection } from './driver.ts';
 import { isMysqlError, mysqlError } from './errors.ts';
 import { areEventsLate, takeEvents } from './events.ts';
 import type { Peer, ServerFact } from './said.ts';

@@ -1,5 +1,5 @@
-import { escapeId, escape as quoted } from 'mysql2';
 import { membersUser } from './begin.ts';
+import { driver } from './driver.ts';
 
 /**
  * The scheduled events of MySQL. They run on the primary, and a replica does not know which of them are off: so after a failover none
@@ -42,7 +42,7 @@ export async function takeEvents(
   );
   for (const event of asleep) {
     const state = event.key in areOff ? 'DISABLE' : 'ENABLE';
-    const name = `${escapeId(event.schema, true)}.${escapeId(event.name, true)}`;
+    const name = `${driver().escapeId(event.schema, true)}.${driver().escapeId(event.name, true)}`;
     await ask(`ALTER DEFINER = ${accountOf(event.definer)} EVENT ${name} ${state}`);
   }
   const [now] = await ask<{ off: string }>(`SELECT ${off} AS off`);
@@ -52,5 +52,5 @@ export async function takeEvents(
 /** `user@host`; there may be more of these signs in the name of the user. */
 function accountOf(definer: string): string {
   const at = definer.lastIndexOf('@');
-  return `${quoted(definer.slice(0, at))}@${quoted(definer.slice(at + 1))}`;
+  return `${driver().escape(definer.slice(0, at))}@${driver().escape(definer.slice(at + 1))}`;
 }

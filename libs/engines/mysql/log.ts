@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createConnection, type RowDataPacket, type Connection as Session } from 'mysql2/promise';
+import type { RowDataPacket, Connection as Session } from 'mysql2/promise';
 import type { Access, LogBlock, LogPlace, WrittenLog } from '../../engine/copying.ts';
 import { messageOf, QuorateError } from '../../errors/catalogue.ts';
 import { sessionWith } from './client.ts';
+import { createConnection } from './driver.ts';
 import { endLog } from './end-log.ts';
 import { mysqlError } from './errors.ts';
 import {

@@ -54,7 +54,8 @@ spec:
   {{- $image := .root.Values.image }}
   {{- include "quorate.image" (merge (dict "tag" ($image.tag | default .root.Chart.AppVersion)) $image) | nindent 2 }}
   # In so small a container Node collects young garbage in 1 MiB, which takes a busy worker a fifth of its time.
-  command: [node, --max-semi-space-size=16, /app/services/{{ .service }}/main.ts]
+  {{- /* It keeps three times this size, so the operator, which is there to be small, takes less. */}}
+  command: [node, --max-semi-space-size={{ if eq .service "operator" }}4{{ else }}16{{ end }}, /app/services/{{ .service }}/main.ts]
   env:
     {{- include "quorate.settings" .root | nindent 4 }}
     {{- with .environment }}
