@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { cpus, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
+import { z } from 'zod';
 import { servers } from '../../libs/engines/etcd/servers.ts';
 import { connectKube } from '../../libs/kube/client.ts';
 import { startStack } from '../../services/cli/processes/stack.ts';
@@ -11,6 +12,7 @@ import { measureBackup } from './backup.ts';
 import { compareWithLimit } from './compare.ts';
 import { measureLoad } from './load/load.ts';
 import { withNamespace } from './namespace.ts';
+import { measurePrice } from './price/price.ts';
 import { measureSandbox } from './sandbox.ts';
 
 /**
@@ -21,6 +23,9 @@ import { measureSandbox } from './sandbox.ts';
  * `npm run bench -- load` measures many clusters and workers instead, always in the sandbox: 100, 1,000 and 10,000
  * clusters with 1, 2, 4 and 8 workers, some 35 minutes. CLUSTERS=1000 WORKERS=1,8 measures only those.
  *
+ * `npm run bench -- price` measures what Quorate costs at rest, in both sizes and with 1, 10 and 1,000 clusters, for an hour
+ * each, and what an event costs. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
+ *
  * `npm run bench -- backup` measures what a backup of 1 GiB and the way back cost.
  */
 const rounds = Number(process.env['ROUNDS'] ?? 5);
@@ -30,14 +35,31 @@ const stop: (() => Promise<void>)[] = [];
 try {
   log(`${cpus().length} cores, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, Node ${process.version}`);
   if (process.argv[2] === 'load') await load();
+  else if (process.argv[2] === 'price') await price();
   else if (process.argv[2] === 'backup') await measureBackup(log);
   else await members();
 } finally {
   for (const each of stop.reverse()) await each();
 }
 
+function numbers(name: string, standard: string): number[] {
+  return (process.env[name] ?? standard).split(',').map(Number);
+}
+
+async function price(): Promise<void> {
+  const programs = await ensurePrograms(programsNeeded({ kube: false, nats: false, redis: false }), log);
+  const sizes = z
+    .array(z.enum(['small', 'replicated']))
+    .parse((process.env['SIZES'] ?? 'small,replicated').split(','));
+  const idleMs =
+    z.coerce
+      .number()
+      .positive()
+      .parse(process.env['IDLE_SECONDS'] ?? 3600) * 1000;
+  await measurePrice({ programs, sizes, counts: numbers('CLUSTERS', '1,10,1000'), idleMs, log });
+}
+
 async function load(): Promise<void> {
-  const numbers = (name: string, standard: string) => (process.env[name] ?? standard).split(',').map(Number);
   const programs = await ensurePrograms(programsNeeded({ kube: false, nats: false, redis: false }), log);
   const sizes = numbers('CLUSTERS', '100,1000,10000');
   await measureLoad({ programs, sizes, workers: numbers('WORKERS', '1,2,4,8'), log });

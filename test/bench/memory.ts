@@ -1,7 +1,12 @@
 import { readFileSync } from 'node:fs';
 
 /** Resident memory of a process, in MiB, as the kernel counts it. */
-export function residentMiB(pid: number | undefined): number {
+export const residentMiB = (pid: number | undefined): number => statusMiB(pid, 'VmRSS');
+
+/** The part of that which is the process's own: without the pages of its program, which all share and the kernel can drop. */
+export const ownMiB = (pid: number | undefined): number => statusMiB(pid, 'RssAnon');
+
+function statusMiB(pid: number | undefined, field: string): number {
   const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-  return Number(/^VmRSS:\s+(\d+)/m.exec(status)?.[1]) / 1024;
+  return Number(new RegExp(`^${field}:\\s+(\\d+)`, 'm').exec(status)?.[1]) / 1024;
 }

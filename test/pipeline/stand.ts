@@ -62,11 +62,21 @@ const here = fileURLToPath(new URL('.', import.meta.url));
 const startLimitMs = 120_000;
 
 /** The heap that Node has in a pod of 512 MiB, as the chart makes them; on a large machine it takes far more. */
-const heapOfPod = '--max-old-space-size=256 --max-semi-space-size=16';
+const heapOfPod = (size?: string) =>
+  `--max-old-space-size=256 --max-semi-space-size=${size === 'small' ? 4 : 16}`;
+
+/** What runs beside the workers. In the size `small` that is nothing: its worker is the operator. */
+const besideWorkers = {
+  single: ['watcher', 'observer'],
+  small: [],
+  replicated: ['watcher-1', 'watcher-2', 'observer-1', 'observer-2'],
+};
 
 export async function startStand(options: {
   dir: string;
   programs: ProgramPaths;
+  /** As the chart has it; by default one watcher and one observer. */
+  size?: 'small' | 'replicated';
   /** What all services are told alike. */
   settings?: Record<string, string>;
   /** Told in one line of every process that ended by itself. */
@@ -88,7 +98,7 @@ export async function startStand(options: {
     QUORATE_KUBE_BURST: '100000',
     ...common,
     NODE_COMPILE_CACHE: compileCache(),
-    NODE_OPTIONS: [environment['NODE_OPTIONS'], heapOfPod].filter(Boolean).join(' '),
+    NODE_OPTIONS: [environment['NODE_OPTIONS'], heapOfPod(options.size)].filter(Boolean).join(' '),
   };
 
   async function start(name: string, main: string, settings: Record<string, string> = {}): Promise<Service> {
@@ -113,9 +123,9 @@ export async function startStand(options: {
 
   const [members, ...services] = await Promise.all([
     start('members', 'members.ts'),
-    start('watcher', 'watcher.ts'),
-    start('observer', 'observer.ts'),
+    ...besideWorkers[options.size ?? 'single'].map((name) => start(name, `${name.replace(/-\d+$/, '')}.ts`)),
   ]);
+  const working = options.size === 'small' ? 'operator' : 'worker';
   let workers: Service[] = [];
   const kube = connectKube({ id: 'local', kubeconfigPath });
   const kubectl = createKubectl(options.programs.kubectl ?? 'kubectl', kubeconfigPath);
@@ -147,8 +157,8 @@ export async function startStand(options: {
     },
     async startWorkers(count, settingsOf) {
       await stopWorkers();
-      const names = Array.from({ length: count }, (_, index) => `worker-${index + 1}`);
-      workers = await Promise.all(names.map((name) => start(name, 'worker.ts', settingsOf?.(name))));
+      const names = Array.from({ length: count }, (_, index) => `${working}-${index + 1}`);
+      workers = await Promise.all(names.map((name) => start(name, `${working}.ts`, settingsOf?.(name))));
     },
     workers: () => workers,
     async passCount() {

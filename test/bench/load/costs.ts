@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import type { Stand } from '../../pipeline/stand.ts';
 
 /** What processes cost, as the kernel knows it (proc(5)). */
 
@@ -10,6 +11,19 @@ export function cpuSeconds(pid: number | undefined): number {
   // Counted behind the command's name, which may contain anything: utime and stime are fields 14 and 15.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return (Number(fields[11]) + Number(fields[12])) / ticksPerSecond;
+}
+
+/** What a process is one of, e.g. `worker`. */
+export const partOf = (process: string): string => process.replace(/-\d+$/, '');
+
+/** The processor time used so far, in seconds, by part; of the workers all together. */
+export function cpuOf(stand: Stand): Map<string, number> {
+  const seconds = new Map<string, number>();
+  for (const { name, pid } of stand.processes()) {
+    seconds.set(partOf(name), (seconds.get(partOf(name)) ?? 0) + cpuSeconds(pid));
+  }
+  seconds.set('bench', cpuSeconds(process.pid));
+  return seconds;
 }
 
 /** How many connections the processes have to a server on this machine, by the port of its URL. */

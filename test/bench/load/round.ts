@@ -2,7 +2,7 @@ import { loadavg } from 'node:os';
 import type { Stand } from '../../pipeline/stand.ts';
 import { residentMiB } from '../memory.ts';
 import { type Cluster, clusterOf } from './clusters.ts';
-import { connectionsTo, cpuSeconds } from './costs.ts';
+import { connectionsTo, cpuOf, partOf } from './costs.ts';
 import { type Delays, measureDelays } from './delay.ts';
 import { keepUp, measurePasses, untilResting } from './passes.ts';
 import { measureIdleRequests } from './requests.ts';
@@ -109,18 +109,6 @@ async function measureWaiting(
   const perSecond = await measurePasses(stand, slow, { atLeastMs });
   await answerAfter(0);
   return perSecond;
-}
-
-const partOf = (process: string): string => process.replace(/-\d+$/, '');
-
-/** In seconds, by part; of the workers all together. */
-function cpuOf(stand: Stand): Map<string, number> {
-  const seconds = new Map<string, number>();
-  for (const { name, pid } of stand.processes()) {
-    seconds.set(partOf(name), (seconds.get(partOf(name)) ?? 0) + cpuSeconds(pid));
-  }
-  seconds.set('bench', cpuSeconds(process.pid));
-  return seconds;
 }
 
 function memoryOf(stand: Stand): Map<string, number> {

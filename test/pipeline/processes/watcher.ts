@@ -1,7 +1,6 @@
 import { runService } from '../../../libs/service/run.ts';
 import { watcherService } from '../../../services/watcher/service.ts';
 import { watcherSettings } from '../../../services/watcher/settings.ts';
-import { toyEngine } from '../engine/engine.ts';
+import { engines } from './engines.ts';
 
-/** The watcher with the smallest engine and no other. */
-await runService('watcher', watcherSettings, watcherService([toyEngine]));
+await runService('watcher', watcherSettings, watcherService(engines));
