@@ -85,6 +85,8 @@ function connectOnce(options: ServerAccess & { name: string }): Promise<NatsConn
     // A server that does not answer is given up after 20 s instead of the library's four minutes.
     pingInterval: 10_000,
     maxPingOut: 2,
+    // Otherwise two errors are made in advance for every request, for stacks that we never show.
+    noAsyncTraces: true,
   });
 }
 

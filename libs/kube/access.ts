@@ -20,6 +20,9 @@ export interface AccessSource {
   close(): Promise<void>;
 }
 
+/** For so long credentials are used as they were read: to read their files for every request is a large part of its cost. */
+const keptMs = 1000;
+
 const keepAlive = {
   // The API server keeps idle connections for minutes; proxies before it often for one.
   keepAliveTimeout: 30_000,
@@ -36,6 +39,7 @@ export function openAccess(given: KubeconfigSource = {}): AccessSource {
   let credentials = findCredentials(given);
   let connections: Connections | undefined;
   let pending: Promise<Access> | undefined;
+  let last: { access: Access; untilMs: number } | undefined;
 
   async function renew(): Promise<Access> {
     const given = await credentials();
@@ -48,15 +52,25 @@ export function openAccess(given: KubeconfigSource = {}): AccessSource {
     return { server: given.server, headers: given.headers, dispatcher };
   }
 
+  async function renewAndKeep(): Promise<Access> {
+    const source = credentials;
+    const access = await renew();
+    // What was read before a reload may be what the API has refused.
+    last = source === credentials ? { access, untilMs: performance.now() + keptMs } : undefined;
+    return access;
+  }
+
   return {
     access() {
+      if (last !== undefined && performance.now() < last.untilMs) return Promise.resolve(last.access);
       // One at a time: many requests at the start must not run as many credential plugins.
-      pending ??= renew().finally(() => {
+      pending ??= renewAndKeep().finally(() => {
         pending = undefined;
       });
       return pending;
     },
     reload() {
+      last = undefined;
       credentials = findCredentials(given);
     },
     async close() {

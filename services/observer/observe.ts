@@ -57,7 +57,9 @@ async function write({ kube, engines, later, now }: Writing, decision: Decision)
     if (!resource || resource.metadata.uid !== decision.resource.uid) return;
     const before = (resource['status'] ?? {}) as WrittenStatus;
     const nowIso = `${now().toISOString().slice(0, 19)}Z`;
-    const after = nextStatus(before, await standingDecisions(decision, later), nowIso);
+    // Most decisions ask for the status that is there. To write nothing takes nothing back, whatever was decided later.
+    const isNews = nextStatus(before, [decision], nowIso) !== undefined;
+    const after = !isNews ? undefined : nextStatus(before, await standingDecisions(decision, later), nowIso);
     try {
       if (after) {
         const { uid, resourceVersion } = resource.metadata;
