@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createConnection } from 'mysql2/promise';
 import type { Access, Copy, Copying } from '../../engine/copying.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import { countLasting } from '../../members/backup/lasting.ts';
 import { dumpName, restoredFolder } from './begin.ts';
 import { connectMysql, sessionWith } from './client.ts';
 import { checkDump, dumpAll, dumpDatabases, dumpingProgram, loadDatabases } from './dump-file.ts';
+import { createConnection } from './driver.ts';
 import { mysqlError } from './errors.ts';
 import { log, presentFile } from './log.ts';
 import { isServing, type ServerFact } from './said.ts';

@@ -1,4 +1,4 @@
-import { escape as quoted } from 'mysql2';
+import { driver } from './driver.ts';
 import { isMysqlError } from './errors.ts';
 import type { SettingsChange } from './settings.ts';
 
@@ -9,7 +9,7 @@ export function literalOf(value: string | null): string {
   if (value === null) return 'DEFAULT';
   if (/^(-?\d+(\.\d+)?|true|false)$/i.test(value)) return value;
   const [, digits, unit = ''] = /^(\d+)([kmgtpe])$/i.exec(value) ?? [];
-  if (digits === undefined) return quoted(value);
+  if (digits === undefined) return driver().escape(value);
   return String(BigInt(digits) * 1024n ** BigInt('kmgtpe'.indexOf(unit.toLowerCase()) + 1));
 }
 

@@ -10,7 +10,7 @@ import { type ManagedProcess, manageProcess, type ProcessDefinition, type Proces
 import { sandbox } from './sandbox.ts';
 import { freePort, natsServer, redisServer } from './servers.ts';
 
-export type ServiceName = 'watcher' | 'worker' | 'observer';
+export type ServiceName = 'watcher' | 'worker' | 'observer' | 'operator';
 
 export interface StackOptions {
   /** Taken for this run alone; what the last run left in it is removed. */
@@ -18,7 +18,7 @@ export interface StackOptions {
   programs: ProgramPaths;
   /** How many workers; 2 by default. */
   workers?: number;
-  /** Which services to start; all by default. */
+  /** Which services to start; by default watcher, worker and observer, each by itself. */
   services?: readonly ServiceName[];
   /**
    * What the processes get. KUBECONFIG, NATS_URL and REDIS_URL in it are used instead of starting our own.
@@ -41,7 +41,7 @@ export interface Stack {
   natsUrl: string;
   redisUrl: string;
   dir: string;
-  /** In the order of their start: nats-server, redis-server, sandbox, watcher, worker-1, …, observer. */
+  /** In the order of their start: nats-server, redis-server, sandbox, then the services: watcher, worker-1, …, observer. */
   processes: readonly ManagedProcess[];
   /** The process of that name; throws where this stack has none. */
   process(name: string): ManagedProcess;
@@ -149,9 +149,11 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     // One for all, so that what stands for a secret is the same in every record of this run.
     const digestKey = environment['QUORATE_DIGEST_KEY'] || randomBytes(32).toString('hex');
     for (const { name, service } of serviceInstances(options.services, options.workers ?? 2)) {
+      // As the chart has it; on a large machine Node would keep up to 128 MiB for young garbage.
+      const heap = service === 'operator' ? ['--max-semi-space-size=4'] : [];
       const definition: ProcessDefinition = {
         name,
-        command: [process.execPath, join(repository, 'services', service, 'main.ts')],
+        command: [process.execPath, ...heap, join(repository, 'services', service, 'main.ts')],
         environment: { ...base, ...reach, QUORATE_DIGEST_KEY: digestKey, QUORATE_INSTANCE: name },
         logPath: logPath(name),
         ipc: true,
