@@ -2,6 +2,7 @@ import type { Engine } from '../../libs/engine/contract.ts';
 import { definitionsOf } from '../../libs/engine/definitions.ts';
 import type { ResourceType } from '../../libs/kube/object.ts';
 import { backupResource } from '../../libs/members/backup/resource.ts';
+import { presetResource } from '../../libs/members/preset/resource.ts';
 import { restoreResource } from '../../libs/members/restore/resource.ts';
 
 /** What each service may do to the objects of all engines, as templates of the chart. What else it may stands in its own template. */
@@ -64,7 +65,11 @@ export function rightsTemplates(engines: readonly Engine[]): string {
       },
     ]),
     template('worker.engineRules', [
-      ...rulesFor(kinds, ['get', 'list', 'patch']),
+      ...rulesFor(
+        kinds.filter((kind) => kind !== presetResource),
+        ['get', 'list', 'patch'],
+      ),
+      ...rulesFor([presetResource], ['get', 'list']),
       ...rulesFor(
         made,
         ['create'],

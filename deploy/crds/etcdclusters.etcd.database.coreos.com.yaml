@@ -55,6 +55,10 @@ spec:
                   description: The version of etcd, e.g. "3.4.23".
                   type: string
                   pattern: ^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.

@@ -440,6 +440,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -1211,6 +1215,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -1658,6 +1666,10 @@ spec:
                   description: The version of etcd, e.g. "3.4.23".
                   type: string
                   pattern: ^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -2627,6 +2639,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -3129,6 +3145,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -3699,6 +3719,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -3993,6 +4017,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -4495,6 +4523,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -4634,6 +4666,169 @@ spec:
           type: string
           jsonPath: .status.phase
           description: Creating, Running or Failed.
+        - name: Age
+          type: date
+          jsonPath: .metadata.creationTimestamp
+          description: Since when it exists.
+---
+# Source: quorate/templates/crds/presets.quorate.io.yaml
+# Generated from the engine's schemas by "npm run generate".
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: presets.quorate.io
+  annotations:
+    helm.sh/resource-policy: keep
+  labels:
+    app.kubernetes.io/managed-by: quorate
+spec:
+  group: quorate.io
+  scope: Namespaced
+  names:
+    kind: Preset
+    listKind: PresetList
+    plural: presets
+    singular: preset
+    shortNames: []
+    categories:
+      - quorate
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          description: Values and limits for the clusters of its namespace that name it in spec.preset.
+          type: object
+          required:
+            - spec
+          properties:
+            apiVersion:
+              type: string
+              description: The group and version of the API that this object is written in.
+            kind:
+              type: string
+              description: The kind of this object.
+            metadata:
+              type: object
+            spec:
+              type: object
+              properties:
+                kind:
+                  type: string
+                  minLength: 1
+                  description: The kind of the clusters that it is for, e.g. "Redis".
+                values:
+                  default: {}
+                  description: Fields of the spec of that kind. A cluster takes those that it does not set itself, once.
+                  type: object
+                  properties: {}
+                  x-kubernetes-preserve-unknown-fields: true
+                limits:
+                  default: {}
+                  description: What a cluster may set, by the path of the field, e.g. "storage.size". All else is free.
+                  type: object
+                  additionalProperties:
+                    type: object
+                    properties:
+                      min:
+                        description: 'The least: a whole number, or a quantity such as "1Gi".'
+                        x-kubernetes-int-or-string: true
+                      max:
+                        description: The most.
+                        x-kubernetes-int-or-string: true
+                      oneOf:
+                        description: The values that are allowed. A field with a single one cannot be changed.
+                        minItems: 1
+                        type: array
+                        items:
+                          x-kubernetes-preserve-unknown-fields: true
+              required:
+                - kind
+            status:
+              type: object
+              properties:
+                conditions:
+                  description: What holds at present, one entry a type.
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      type:
+                        type: string
+                        description: "Available: clusters can take it."
+                      status:
+                        type: string
+                        enum:
+                          - "True"
+                          - "False"
+                          - Unknown
+                        description: Whether the condition holds.
+                      reason:
+                        description: The situation in one word.
+                        type: string
+                      message:
+                        description: The situation in one sentence.
+                        type: string
+                      lastTransitionTime:
+                        description: Since when the status is what it is.
+                        type: string
+                      lastUpdateTime:
+                        description: When anything of this condition changed last.
+                        type: string
+                      observedGeneration:
+                        description: The generation of the resource that this was seen for.
+                        type: integer
+                        format: int64
+                    required:
+                      - type
+                      - status
+                blocked:
+                  description: Why Quorate does not go on; absent while it does.
+                  type: object
+                  properties:
+                    rule:
+                      type: string
+                      description: The rule that stands in the way.
+                    evidence:
+                      type: string
+                      description: What was seen.
+                    action:
+                      type: string
+                      description: What a person can do.
+                    loss:
+                      description: "What is lost for good, where the cluster can go on without it: as the annotation
+                        quorate.io/accept-loss names it to accept that."
+                      type: string
+                    since:
+                      type: string
+                      description: Since when it is blocked for this reason.
+                  required:
+                    - rule
+                    - evidence
+                    - action
+                    - since
+                observedGeneration:
+                  description: The generation of the resource that this status is about.
+                  type: integer
+                  format: int64
+                phase:
+                  description: Whether it fits its kind.
+                  type: string
+                  enum:
+                    - Valid
+                    - Invalid
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - name: For
+          type: string
+          jsonPath: .spec.kind
+          description: The kind that it is for.
+        - name: Phase
+          type: string
+          jsonPath: .status.phase
+          description: Whether it fits that kind.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -4963,6 +5158,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -5716,6 +5915,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -5875,7 +6078,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [get]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets]
     verbs: [get]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters]
@@ -5884,7 +6087,7 @@ rules:
     resources: [etcdclusters/status, etcdbackups/status, etcdrestores/status]
     verbs: [patch]
   - apiGroups: [quorate.io]
-    resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status]
+    resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status, presets/status]
     verbs: [patch]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters/status]
@@ -5908,7 +6111,7 @@ rules:
     resources: [etcdclusters, etcdbackups, etcdrestores]
     verbs: [list, watch]
   - apiGroups: [quorate.io]
-    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
+    resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets]
     verbs: [list, watch]
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters]
@@ -5922,7 +6125,7 @@ rules:
   # To see at the start that its kinds are installed, in a version that says all it needs.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
-    resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com]
+    resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, presets.quorate.io]
     verbs: [get]
 ---
 # Source: quorate/templates/worker.yaml
@@ -5945,6 +6148,9 @@ rules:
   - apiGroups: [mysql.oracle.com]
     resources: [mysqlclusters]
     verbs: [get, list, patch]
+  - apiGroups: [quorate.io]
+    resources: [presets]
+    verbs: [get, list]
   # Clusters that begin with a backup, and what clusters ask for by a schedule.
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters]
@@ -5967,7 +6173,7 @@ rules:
     verbs: [update]
   # Where the API server checks who may block an owner's deletion, as on OpenShift.
   - apiGroups: [quorate.io]
-    resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers]
+    resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers, presets/finalizers]
     verbs: [update]
   # Where the API server checks who may block an owner's deletion, as on OpenShift.
   - apiGroups: [mysql.oracle.com]

@@ -4,6 +4,8 @@ import type { Servers } from './servers.ts';
 export interface Example {
   /** In deploy/examples. */
   file: string;
+  /** Values for those fields of the spec that have no default, for `quorate new`. */
+  required?: Record<string, unknown>;
   /** What it runs. */
   servers: Servers;
   /** What to try with it: a sentence, and the command lines for a second terminal. */

@@ -1,14 +1,15 @@
 import type { Engine } from '../engine/contract.ts';
 import { backupEngine } from '../members/backup/engine.ts';
+import { presetEngine, withPresets } from '../members/preset/engine.ts';
 import { restoreEngine } from '../members/restore/engine.ts';
 import { etcdRequests } from './etcd/requests/index.ts';
 import { engineNames } from './names.ts';
 
 /** The databases that Quorate runs. */
-const databases: Engine[] = await Promise.all(
+export const databases: Engine[] = await Promise.all(
   engineNames.map(async (name) => {
     const { engine } = (await import(`./${name}/index.ts`)) as { engine: Engine };
-    return engine;
+    return withPresets(engine);
   }),
 );
 
@@ -18,6 +19,7 @@ export const engines: Engine[] = [
   backupEngine(databases),
   restoreEngine(databases),
   ...etcdRequests(databases),
+  presetEngine(databases),
 ];
 
 /** The annotations by which clusters ask for an operator of every namespace, for texts. */

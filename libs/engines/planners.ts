@@ -1,5 +1,6 @@
 import type { Planner } from '../engine/decide.ts';
 import { planner as backup } from '../members/backup/planner.ts';
+import { afterPreset, planner as preset } from '../members/preset/plan.ts';
 import { planner as restore } from '../members/restore/planner.ts';
 import { planner as etcdBackup } from './etcd/requests/backup.ts';
 import { planner as etcdRestore } from './etcd/requests/restore.ts';
@@ -7,6 +8,7 @@ import { engineNames } from './names.ts';
 
 /** Of every engine that part that only thinks: nothing that can be reached from here touches the world. */
 const planners: Planner[] = [
+  preset,
   backup,
   restore,
   etcdBackup,
@@ -14,7 +16,7 @@ const planners: Planner[] = [
   ...(await Promise.all(
     engineNames.map(async (name) => {
       const { planner } = (await import(`./${name}/planner.ts`)) as { planner: Planner };
-      return planner;
+      return afterPreset(planner);
     }),
   )),
 ];

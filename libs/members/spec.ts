@@ -9,6 +9,14 @@ export const paused = z
   .default(false)
   .describe('While true, Quorate leaves everything of this cluster as it is.');
 
+export const preset = z
+  .string()
+  .regex(/^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$/, 'the name of a Preset')
+  .optional()
+  .describe(
+    'A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.',
+  );
+
 /** A quantity of the Kubernetes API, e.g. "10Gi". */
 export const quantity = z.string().regex(/^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$/, 'a quantity, e.g. "10Gi"');
 

@@ -4,6 +4,7 @@ import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import { version } from '../../libs/service/version.ts';
 import { addApply } from './commands/apply.ts';
 import { addEvents } from './commands/events.ts';
+import { addNew } from './commands/new.ts';
 import { addPlan } from './commands/plan.ts';
 import { addRecover } from './commands/recover.ts';
 import { addReplay } from './commands/replay.ts';
@@ -24,6 +25,7 @@ export async function runProgram(argv: string[]): Promise<number> {
     )
     .exitOverride();
   addUp(program);
+  addNew(program);
   addStatus(program);
   addEvents(program);
   addWhy(program);

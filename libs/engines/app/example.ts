@@ -4,6 +4,7 @@ import type { Example } from '../../engine/example.ts';
 /** The web servers of the StatefulSet in Kubernetes' documentation. */
 export const example: Example = {
   file: 'app.yaml',
+  required: { image: 'nginx:1.22.1' },
   servers: {
     image: 'nginx',
     packages: ['nginx-light'],

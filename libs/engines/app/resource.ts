@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { paused, storage } from '../../members/spec.ts';
+import { paused, preset, storage } from '../../members/spec.ts';
 
 /** The App resource: any ordered set of pods. */
 
@@ -51,6 +51,7 @@ export const appSpec = z.object({
       'A command that says whether the member may stop or restart now: 0 is yes, any other exit code is no, and its last line says why.',
     ),
   pod: podSpec().optional(),
+  preset,
   paused,
 });
 

@@ -4,7 +4,7 @@ import { clusterBackup } from '../../members/backup/spec.ts';
 import { duration } from '../../members/duration.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, storage } from '../../members/spec.ts';
+import { password, paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { checkSettings } from './settings.ts';
 
@@ -49,6 +49,7 @@ const fields = z.object({
   tls,
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
+  preset,
   paused,
 });
 

@@ -3,6 +3,7 @@ import { servers } from './servers.ts';
 
 export const example: Example = {
   file: 'etcd-cluster.yaml',
+  required: { size: 3 },
   servers,
   tries: [
     [

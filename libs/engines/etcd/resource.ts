@@ -5,7 +5,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { passedOn, podSpec, variables } from '../../members/pod-spec.ts';
-import { keepAfterDelete, paused } from '../../members/spec.ts';
+import { keepAfterDelete, paused, preset } from '../../members/spec.ts';
 import { memberStatus } from '../../members/status.ts';
 import { tls } from '../../members/tls.ts';
 import { checkSettings, conflicts, isForcing } from './settings.ts';
@@ -93,6 +93,7 @@ const fields = z.object({
     .regex(/^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
     .default('3.2.13')
     .describe('The version of etcd, e.g. "3.4.23".'),
+  preset,
   paused,
   backup: clusterBackup.optional(),
   storage: z

@@ -4,7 +4,7 @@ import { checkExternalAccess, externalAccess } from '../../members/external-acce
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { amountOf } from '../../members/quantity.ts';
-import { password, paused, quantity, storage } from '../../members/spec.ts';
+import { password, paused, preset, quantity, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { checkSettings, checkTlsSettings } from './settings.ts';
 import { checkTopics, topics } from './topics.ts';
@@ -53,6 +53,7 @@ const fields = z.object({
     .describe(`That of the user "${app}", where there is spec.users. It is in the Secret <name>-app.`),
   users: users.optional(),
   pod: podSpec().optional(),
+  preset,
   paused,
 });
 

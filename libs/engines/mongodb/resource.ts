@@ -3,7 +3,7 @@ import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { paused, storage } from '../../members/spec.ts';
+import { paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { checkSettings } from './settings.ts';
 
@@ -65,6 +65,7 @@ const fields = z.object({
   tls,
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
+  preset,
   paused,
 });
 

@@ -3,7 +3,7 @@ import type { ResourceDefinition } from '../../engine/contract.ts';
 import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { passedOn, podSpec } from '../../members/pod-spec.ts';
-import { keepAfterDelete, paused } from '../../members/spec.ts';
+import { keepAfterDelete, paused, preset } from '../../members/spec.ts';
 import { memberColumns, memberStatus } from '../../members/status.ts';
 import { partsOf } from '../../members/versions.ts';
 
@@ -102,6 +102,7 @@ const fields = z.looseObject({
   backup: continuousBackup.optional(),
   storage: z.object({ keepAfterDelete }).optional().describe('Of the claims of the members.'),
   pod: podSpec().optional(),
+  preset,
   paused,
 });
 

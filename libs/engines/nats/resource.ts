@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { paused, storage } from '../../members/spec.ts';
+import { paused, preset, storage } from '../../members/spec.ts';
 
 export const natsSpec = z.object({
   version: z
@@ -18,6 +18,7 @@ export const natsSpec = z.object({
     .describe('How many servers there are. Three can lose one of them, five can lose two.'),
   storage: storage.default({ size: '10Gi' }).describe('The volume of each member, for its streams.'),
   pod: podSpec().optional(),
+  preset,
   paused,
 });
 

@@ -3,7 +3,7 @@ import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, storage } from '../../members/spec.ts';
+import { password, paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { checkSettings } from './settings.ts';
 
@@ -51,6 +51,7 @@ const fields = z.object({
   tls,
   backup: continuousBackup.optional(),
   pod: podSpec().optional(),
+  preset,
   paused,
 });
 

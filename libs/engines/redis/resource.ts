@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, storage } from '../../members/spec.ts';
+import { password, paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { checkForPrimary, checkForTls, checkSettings } from './settings.ts';
 
@@ -59,6 +59,7 @@ const fields = z.object({
   tls,
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
+  preset,
   paused,
 });
 

@@ -111,7 +111,9 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
         action: 'leave out spec.at',
       };
     const cluster = name === undefined ? undefined : await kube.get(type, key.namespace, name, signal);
-    const clusterSpec = (cluster?.['spec'] ?? null) as object | null;
+    // The spec has the values of its preset, which may be another one by now, or gone: no restore must depend on it.
+    const { preset: _preset, ...values } = (cluster?.['spec'] ?? {}) as { preset?: string };
+    const clusterSpec = cluster?.['spec'] ? values : null;
     const of = cluster ? { name: cluster.metadata.name, uid: cluster.metadata.uid ?? '' } : null;
     const smallest = copyingOf(kind)?.smallest ?? {};
     return { origin, apiVersion: apiVersionOf(type), kind, clusterSpec, smallest, of };

@@ -6,7 +6,9 @@ import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
 import type { Kube, ReadableKube } from '../../../libs/kube/kube.ts';
+import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { presetReasons } from '../../../libs/members/preset/plan.ts';
 import { type Difference, differences } from '../story/differences.ts';
 import { tryEdit } from './edit.ts';
 import type { Manifest } from './manifest.ts';
@@ -63,7 +65,8 @@ interface Edit {
   notes: readonly string[];
 }
 
-async function foresee({ kube, now, signal }: Looking, edited: Edit): Promise<Foreseen> {
+async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
+  const { kube, now, signal } = looking;
   const { engine, key, present, resource, edit, changes } = edited;
   const memory = remembering(kube);
   const look = () => engine.observe({ key, kube: memory.kube, resource, signal });
@@ -79,8 +82,14 @@ async function foresee({ kube, now, signal }: Looking, edited: Edit): Promise<Fo
   });
   if (present && resource) checkSight(present, decide(engine, given(present)).plan);
   const { spec, plan } = decide(engine, given(resource));
+  if (plan.reason === presetReasons.taking) {
+    const filled = mergePatch(resource, plan.steps[0]?.args) as KubeObject;
+    const all = differences(specOf(engine, present), specOf(engine, filled), ['spec']);
+    const notes = [...edited.notes, plan.message];
+    return foresee(looking, { ...edited, resource: filled, changes: all, notes });
+  }
   const found =
-    plan.reason === 'InvalidSpec'
+    plan.reason === 'InvalidSpec' || plan.reason === presetReasons.refused
       ? asItIs(plan, engine.margin?.(facts))
       : await forecast(engine, { spec, resource, facts, objects: memory.objects(), nowMs });
   if (!found) throw new QuorateError('PLAN_UNFORESEEN', plan.message);

@@ -2,6 +2,8 @@ import { engines } from '../../../libs/engines/index.ts';
 import type { DormantRight } from './compare.ts';
 
 const worker = { account: 'quorate-worker' };
+const observer = { account: 'quorate-observer' };
+const ofTeams = 'Only where there is such a resource, as in test/integration/teams.test.ts, in the sandbox.';
 /** Of what goes with its resource, Kubernetes' own garbage collection may be the first to take away. */
 const collected = 'The garbage collector of Kubernetes is often faster where a cluster is deleted.';
 
@@ -44,6 +46,13 @@ export const dormantRights: readonly DormantRight[] = [
     ...{ ...worker, apiGroup: 'quorate.io', resource, verb: 'create' },
     reason: 'Only where a backup becomes a cluster, which its life tells: in CI, in the sandbox.',
   })),
+  ...['presets'].flatMap((resource) =>
+    [
+      { ...worker, resource, verb: 'get' },
+      { ...observer, resource, verb: 'get' },
+      { ...observer, resource: `${resource}/status`, verb: 'patch' },
+    ].map((right) => ({ ...right, apiGroup: 'quorate.io', reason: ofTeams })),
+  ),
   { ...worker, apiGroup: '', resource: 'services', verb: 'delete', reason: collected },
   { ...worker, apiGroup: 'policy', resource: 'poddisruptionbudgets', verb: 'delete', reason: collected },
 ];

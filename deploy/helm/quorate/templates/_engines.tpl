@@ -4,7 +4,7 @@
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [list, watch]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets]
   verbs: [list, watch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters]
@@ -20,7 +20,7 @@
 # To see at the start that its kinds are installed, in a version that says all it needs.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com]
+  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, presets.quorate.io]
   verbs: [get]
 {{- end }}
 {{- define "quorate.worker.engineRules" }}
@@ -33,6 +33,9 @@
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters]
   verbs: [get, list, patch]
+- apiGroups: [quorate.io]
+  resources: [presets]
+  verbs: [get, list]
 # Clusters that begin with a backup, and what clusters ask for by a schedule.
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters]
@@ -55,7 +58,7 @@
   verbs: [update]
 # Where the API server checks who may block an owner's deletion, as on OpenShift.
 - apiGroups: [quorate.io]
-  resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers]
+  resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers, presets/finalizers]
   verbs: [update]
 # Where the API server checks who may block an owner's deletion, as on OpenShift.
 - apiGroups: [mysql.oracle.com]
@@ -89,7 +92,7 @@
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [get]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets]
   verbs: [get]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters]
@@ -98,7 +101,7 @@
   resources: [etcdclusters/status, etcdbackups/status, etcdrestores/status]
   verbs: [patch]
 - apiGroups: [quorate.io]
-  resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status]
+  resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status, presets/status]
   verbs: [patch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters/status]

@@ -424,6 +424,10 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                   description: How the pods of the members are made.
+                preset:
+                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  type: string
+                  pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.

@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { parse } from 'yaml';
+import { engineOf } from '../../../libs/engines/index.ts';
+import { engineNames } from '../../../libs/engines/names.ts';
+import { templateOf } from './template.ts';
+
+for (const name of engineNames) {
+  test(`a new ${name} is a valid resource as it is written, and leaves to a preset all that it can`, () => {
+    const engine = engineOf(name) ?? assert.fail();
+    const { kind, metadata, spec } = parse(templateOf(engine, 'shop'));
+    assert.deepEqual([kind, metadata], [engine.resource.kind, { name: 'shop' }]);
+    assert.partialDeepStrictEqual(engine.resource.spec.parse(spec), spec);
+
+    const small = parse(templateOf(engine, 'shop', 'small')).spec;
+    assert.deepEqual(small, { ...engine.example?.required, preset: 'small' });
+    assert.partialDeepStrictEqual(engine.resource.spec.parse(small), small);
+  });
+}

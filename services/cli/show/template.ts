@@ -1,0 +1,47 @@
+import { stringify } from 'yaml';
+import type { Engine } from '../../../libs/engine/contract.ts';
+import { type Schema, structuralSchemaOf } from '../../../libs/kube/schema.ts';
+
+const columns = 100;
+
+/**
+ * A resource to start from, as YAML: every field of the spec with what its schema says of it. With a preset, only what must be
+ * there is set, since all that is set takes the place of the preset's value. Pure.
+ */
+export function templateOf({ resource, example }: Engine, name: string, preset?: string): string {
+  const { group, version, kind, plural, description, spec } = resource;
+  const { properties = {}, required = [] } = structuralSchemaOf(spec);
+  const given: Record<string, unknown> = { ...example?.required, ...(preset !== undefined && { preset }) };
+  const fields = Object.entries(properties).flatMap(([field, schema]) => {
+    const value = given[field] ?? schema.default;
+    const isSet = field in given || required.includes(field) || (preset === undefined && saysMuch(value));
+    const line = `${field}: ${value === undefined ? outlineOf(schema) : inOneLine(value)}`;
+    return ['', ...comment(schema.description ?? ''), isSet ? line : `# ${line}`];
+  });
+  return [
+    ...comment(`${description} "kubectl explain ${plural}.spec" tells more of each field.`),
+    ...[
+      `apiVersion: ${group}/${version}`,
+      `kind: ${kind}`,
+      'metadata:',
+      `  name: ${inOneLine(name)}`,
+      'spec:',
+    ],
+    ...fields.slice(1).map((line) => line && `  ${line}`),
+    '',
+  ].join('\n');
+}
+
+const saysMuch = (value: unknown): boolean => Boolean(value) && !['{}', '[]'].includes(inOneLine(value));
+
+const inOneLine = (value: unknown): string =>
+  stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();
+
+/** The shape of a value that a person has to fill in. */
+function outlineOf({ type, required = [] }: Schema): string {
+  if (required.length > 0) return `{ ${required.map((field) => `${field}: …`).join(', ')} }`;
+  return { object: '{}', array: '[]', boolean: 'true' }[type ?? ''] ?? '…';
+}
+
+const comment = (text: string): string[] =>
+  (text.match(new RegExp(`\\S.{0,${columns}}(?=\\s|$)|\\S+`, 'g')) ?? []).map((line) => `# ${line}`);

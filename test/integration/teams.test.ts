@@ -1,0 +1,7 @@
+import { openFleet } from './teams/fleet.ts';
+import { presets } from './teams/presets.ts';
+
+/** What a platform for many teams needs, told in chapters of the same thirty small clusters. */
+
+const fleet = await openFleet();
+presets(fleet);

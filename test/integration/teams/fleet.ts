@@ -1,0 +1,107 @@
+import { execFile } from 'node:child_process';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after } from 'node:test';
+import { promisify } from 'node:util';
+import { connectBus } from '../../../libs/bus/bus.ts';
+import { decisionFilter } from '../../../libs/bus/subjects.ts';
+import type { Decision } from '../../../libs/engine/decision.ts';
+import { appResource } from '../../../libs/engines/app/resource.ts';
+import { engines } from '../../../libs/engines/index.ts';
+import { connectKube } from '../../../libs/kube/client.ts';
+import { resourceTypeOf } from '../../../libs/kube/definition.ts';
+import {
+  apiVersionOf,
+  type KubeCondition,
+  type KubeObject,
+  type ObjectMeta,
+  type ResourceType,
+  resourceTypes,
+} from '../../../libs/kube/object.ts';
+import { untilServed } from '../../../services/cli/follow/clusters.ts';
+import { startStack } from '../../../services/cli/processes/stack.ts';
+import { ensurePrograms } from '../../../services/cli/toolchain/ensure.ts';
+import { programsNeeded } from '../../../services/cli/toolchain/programs.ts';
+import { createTestLog } from '../../log.ts';
+import { until } from '../../wait.ts';
+
+export const appType = resourceTypeOf(appResource);
+
+/** Twenty clusters of one team, and ten of another. */
+export const clusters = Array.from({ length: 30 }, (_, index) => ({
+  namespace: index < 20 ? 'shop' : 'mail',
+  name: `app${index + 10}`,
+}));
+
+/** However busy the machine is. */
+export const limitMs = 200_000;
+
+export const conditionOf = (resource: KubeObject | undefined, type: string) =>
+  (resource?.['status'] as { conditions?: KubeCondition[] } | undefined)?.conditions?.find(
+    (condition) => condition.type === type,
+  );
+
+export type Fleet = Awaited<ReturnType<typeof openFleet>>;
+
+/** A whole Quorate on the sandbox, which has the image `script` in the versions 1 and 2. It ends after the last test. */
+export async function openFleet(settings: Record<string, string> = {}) {
+  const dir = await mkdtemp(join(tmpdir(), 'quorate-teams-'));
+  const programs = await ensurePrograms(programsNeeded({ kube: false, nats: false, redis: false }), () => {});
+  const { KUBECONFIG: _kubeconfig, NATS_URL: _nats, REDIS_URL: _redis, ...inherited } = process.env;
+  const image = { root: '/', programs: {} };
+  const stack = await startStack({
+    ...{ dir, programs, workers: 1, environment: { ...inherited, ...settings } },
+    images: { 'script:1': image, 'script:2': image },
+  });
+  const { kubeconfigPath, natsUrl, redisUrl } = stack;
+  const environment = {
+    ...inherited,
+    ...settings,
+    KUBECONFIG: kubeconfigPath,
+    NATS_URL: natsUrl,
+    REDIS_URL: redisUrl,
+  };
+  const { signal } = new AbortController();
+  const kube = connectKube({ id: 'local', kubeconfigPath });
+  const bus = await connectBus({ url: natsUrl, name: 'test', log: createTestLog(), signal });
+  after(async () => {
+    await Promise.all([kube.close(), bus.close()]);
+    await stack.stop();
+    await rm(dir, { recursive: true, force: true });
+  });
+  await untilServed(kube, engines, signal);
+
+  const create = (type: ResourceType, metadata: ObjectMeta, spec?: object) =>
+    kube.create(type, { apiVersion: apiVersionOf(type), kind: type.kind, metadata, ...(spec && { spec }) });
+  for (const name of ['shop', 'mail']) await create(resourceTypes.namespace, { name });
+
+  return {
+    ...{ dir, stack, environment, kube, bus, create },
+    /** Waits until a condition of the resource holds, and returns its message. */
+    async holds(type: ResourceType, namespace: string, name: string, condition: string) {
+      const found = async () => {
+        const said = conditionOf(await kube.get(type, namespace, name), condition);
+        return said?.status === 'True' && said;
+      };
+      return (await until(`${name} is ${condition}`, found, limitMs)).message ?? '';
+    },
+    /** What the command line prints. Throws an error with `code`, `stdout` and `stderr`. */
+    async quorate(...args: string[]) {
+      const run = promisify(execFile)(process.execPath, ['services/cli/main.ts', ...args], {
+        env: environment,
+      });
+      return (await run).stdout;
+    },
+    async decisions(kubeId = 'local') {
+      const all: Decision[] = [];
+      for await (const { payload } of bus.read({
+        stream: 'decisions',
+        filter: decisionFilter(kubeId),
+        signal,
+      }))
+        all.push(JSON.parse(payload));
+      return all;
+    },
+  };
+}
