@@ -2,6 +2,7 @@ import type { Engine } from '../engine/contract.ts';
 import { backupEngine } from '../members/backup/engine.ts';
 import { presetEngine, withPresets } from '../members/preset/engine.ts';
 import { restoreEngine } from '../members/restore/engine.ts';
+import { upgradeEngine } from '../members/upgrade/engine.ts';
 import { etcdRequests } from './etcd/requests/index.ts';
 import { engineNames } from './names.ts';
 
@@ -20,6 +21,7 @@ export const engines: Engine[] = [
   restoreEngine(databases),
   ...etcdRequests(databases),
   presetEngine(databases),
+  upgradeEngine(databases),
 ];
 
 /** The annotations by which clusters ask for an operator of every namespace, for texts. */

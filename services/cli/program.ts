@@ -10,6 +10,7 @@ import { addRecover } from './commands/recover.ts';
 import { addReplay } from './commands/replay.ts';
 import { addStatus } from './commands/status.ts';
 import { addUp } from './commands/up.ts';
+import { addUpgrade } from './commands/upgrade.ts';
 import { addWhy } from './commands/why.ts';
 
 /** Runs one command line. Returns the exit code: 0 done, 1 an error, said in a line with what to do, 2 wrong usage; a command may set another. */
@@ -31,6 +32,7 @@ export async function runProgram(argv: string[]): Promise<number> {
   addWhy(program);
   addPlan(program);
   addApply(program);
+  addUpgrade(program);
   addRecover(program);
   addReplay(program);
   try {

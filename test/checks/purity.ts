@@ -16,7 +16,7 @@ const entries = [
 const pure = [
   /^libs\/errors\//,
   /^libs\/engine\/(?!pass|act|testing)/,
-  /^libs\/members\/(?!observe\.ts|look\.ts|(backup|restore|preset)\/(observe|engine|steps)\.ts|steps\/(?!plan\.ts)|testing\/)/,
+  /^libs\/members\/(?!observe\.ts|look\.ts|(backup|restore|preset|upgrade)\/(observe|engine|steps)\.ts|steps\/(?!plan\.ts)|testing\/)/,
   /^libs\/store\/place\.ts$/,
   /^libs\/engines\/(planners|names)\.ts$/,
   /^libs\/engines\/[^/]+\/(?!index\.ts|observe\.ts|steps\/(?!plan\.ts)|steps\.ts|client\/|testing\/)/,

@@ -1,7 +1,9 @@
 import { openFleet } from './teams/fleet.ts';
 import { presets } from './teams/presets.ts';
+import { waves } from './teams/waves.ts';
 
 /** What a platform for many teams needs, told in chapters of the same thirty small clusters. */
 
 const fleet = await openFleet();
 presets(fleet);
+waves(fleet);

@@ -22,7 +22,8 @@ export const dormantRights: readonly DormantRight[] = [
     apiGroup: 'quorate.io',
     resource: 'apps',
     verb: 'patch',
-    reason: 'An App has no notes to be written. It has the rule of its group, whose other kinds have some.',
+    reason:
+      'An App has no notes to be written, only a preset or a version, as in test/integration/teams.test.ts.',
   },
   {
     ...worker,
@@ -46,13 +47,14 @@ export const dormantRights: readonly DormantRight[] = [
     ...{ ...worker, apiGroup: 'quorate.io', resource, verb: 'create' },
     reason: 'Only where a backup becomes a cluster, which its life tells: in CI, in the sandbox.',
   })),
-  ...['presets'].flatMap((resource) =>
+  ...['presets', 'upgrades'].flatMap((resource) =>
     [
       { ...worker, resource, verb: 'get' },
       { ...observer, resource, verb: 'get' },
       { ...observer, resource: `${resource}/status`, verb: 'patch' },
     ].map((right) => ({ ...right, apiGroup: 'quorate.io', reason: ofTeams })),
   ),
+  { ...worker, apiGroup: 'quorate.io', resource: 'upgrades', verb: 'patch', reason: ofTeams },
   { ...worker, apiGroup: '', resource: 'services', verb: 'delete', reason: collected },
   { ...worker, apiGroup: 'policy', resource: 'poddisruptionbudgets', verb: 'delete', reason: collected },
 ];

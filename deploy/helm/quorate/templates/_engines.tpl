@@ -4,7 +4,7 @@
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [list, watch]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
   verbs: [list, watch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters]
@@ -20,7 +20,7 @@
 # To see at the start that its kinds are installed, in a version that says all it needs.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, presets.quorate.io]
+  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, presets.quorate.io, upgrades.quorate.io]
   verbs: [get]
 {{- end }}
 {{- define "quorate.worker.engineRules" }}
@@ -28,7 +28,7 @@
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [get, list, patch]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades]
   verbs: [get, list, patch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters]
@@ -58,7 +58,7 @@
   verbs: [update]
 # Where the API server checks who may block an owner's deletion, as on OpenShift.
 - apiGroups: [quorate.io]
-  resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers, presets/finalizers]
+  resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers, presets/finalizers, upgrades/finalizers]
   verbs: [update]
 # Where the API server checks who may block an owner's deletion, as on OpenShift.
 - apiGroups: [mysql.oracle.com]
@@ -92,7 +92,7 @@
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [get]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
   verbs: [get]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters]
@@ -101,7 +101,7 @@
   resources: [etcdclusters/status, etcdbackups/status, etcdrestores/status]
   verbs: [patch]
 - apiGroups: [quorate.io]
-  resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status, presets/status]
+  resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status, presets/status, upgrades/status]
   verbs: [patch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters/status]

@@ -1,0 +1,109 @@
+import type { KubeCondition, KubeObject } from '../../kube/object.ts';
+import { timeOf } from '../facts/objects.ts';
+import { compareVersions } from '../versions.ts';
+
+/** What an upgrade knows of a cluster, from its resource. Pure. */
+
+/** On a cluster: the uid of the Upgrade that has set its version, written together with that. */
+export const upgradeAnnotation = 'quorate.io/upgrade';
+
+export interface ClusterFact extends Health {
+  /** `<namespace>/<name>` */
+  name: string;
+  /** What its spec asks for. */
+  version: string;
+  /** That is a later one than the upgrade leads to. */
+  isAhead?: true;
+  /** This upgrade has set its version. */
+  isTold?: true;
+}
+
+export interface Health {
+  /** Why it is not well; absent where it is. */
+  unwell?: string;
+  /** It is at work on an edit, which may take members away for a while. */
+  isBusy?: true;
+  /** Since when it is blocked or degraded, in milliseconds since 1970. */
+  troubledSinceMs?: number;
+  /** When it last began or ceased to serve with all members. */
+  changedAtMs: number;
+}
+
+interface Versioned {
+  version?: string;
+  image?: string;
+  paused?: boolean;
+}
+
+export interface Status {
+  conditions?: KubeCondition[];
+  currentVersion?: string;
+  observedGeneration?: number;
+}
+
+const specOf = (cluster: KubeObject) => (cluster['spec'] ?? {}) as Versioned;
+
+/** `registry:5000/web:2@sha256:…` has the name `registry:5000/web` and the tag `2`. */
+function partsOf(image: string): { name: string; tag: string } {
+  const [, name = '', tag = 'latest'] = /^(.*?)(?::([^:/@]+))?(?:@.*)?$/s.exec(image) ?? [];
+  return { name, tag };
+}
+
+export function versionOf(cluster: KubeObject): string {
+  const { version, image = '' } = specOf(cluster);
+  return version ?? partsOf(image).tag;
+}
+
+/** The fields of its spec that give it this version. */
+export function editTo(cluster: KubeObject, to: string): Versioned {
+  const { version, image = '' } = specOf(cluster);
+  return version === undefined ? { image: `${partsOf(image).name}:${to}` } : { version: to };
+}
+
+export const editedTo = (cluster: KubeObject, to: string): KubeObject => ({
+  ...cluster,
+  spec: { ...specOf(cluster), ...editTo(cluster, to) },
+});
+
+export const nameOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`;
+
+const compare = (a: string, b: string) => compareVersions(a.replace(/^v/, ''), b.replace(/^v/, ''));
+
+export function clusterFact(cluster: KubeObject, to: string, upgradeUid?: string): ClusterFact {
+  const version = versionOf(cluster);
+  const toldBy = cluster.metadata.annotations?.[upgradeAnnotation];
+  return {
+    ...{ name: nameOf(cluster), version, ...healthOf(cluster, cluster['status'] ?? {}) },
+    ...(compare(version, to) > 0 && { isAhead: true }),
+    ...(toldBy !== undefined && toldBy === upgradeUid && { isTold: true }),
+  };
+}
+
+/** Whether an upgrade to this version is to change it. */
+export const isBehind = ({ version, isAhead }: ClusterFact, to: string): boolean =>
+  version !== to && !isAhead;
+
+/** It is well only where the status says so of the present spec. */
+export function healthOf(cluster: KubeObject, status: Status): Health {
+  const { conditions = [], currentVersion = '', observedGeneration } = status;
+  const { version, image, paused } = specOf(cluster);
+  const of = (...types: string[]) => types.flatMap((type) => conditions.filter((each) => each.type === type));
+  const holding = (...types: string[]) => of(...types).find((each) => each.status === 'True');
+  const said = ({ type, message = '' }: KubeCondition) => `${type}: ${message.slice(0, 300)}`;
+  const times = of('Available', 'Recovering').map(({ lastTransitionTime }) => timeOf(lastTransitionTime));
+  const changedAtMs = Math.max(0, ...times);
+  const busy = (unwell: string): Health => ({ unwell, isBusy: true, changedAtMs });
+
+  if (observedGeneration !== cluster.metadata.generation) return busy('its spec is yet to be seen');
+  const trouble = holding('Blocked', 'Degraded');
+  if (trouble)
+    return { unwell: said(trouble), troubledSinceMs: timeOf(trouble.lastTransitionTime), changedAtMs };
+  if (paused) return busy('it is paused');
+  const work = holding('Upgrading', 'Scaling');
+  if (work) return busy(said(work));
+  const recovery = holding('Recovering');
+  if (recovery || !holding('Available'))
+    return { unwell: recovery ? said(recovery) : 'it does not serve', changedAtMs };
+  const runsIt = version === undefined ? currentVersion === image : compare(currentVersion, version) === 0;
+  return runsIt ? { changedAtMs } : busy(`it runs ${currentVersion}`);
+}

@@ -1,0 +1,141 @@
+import type { Command } from 'commander';
+import type { Engine } from '../../../libs/engine/contract.ts';
+import { databases } from '../../../libs/engines/index.ts';
+import { engineNames } from '../../../libs/engines/names.ts';
+import { connectKube } from '../../../libs/kube/client.ts';
+import { apiVersionOf, type KubeObject } from '../../../libs/kube/object.ts';
+import { clusterFact, editedTo, isBehind, versionOf } from '../../../libs/members/upgrade/clusters.ts';
+import { chosenClusters } from '../../../libs/members/upgrade/observe.ts';
+import {
+  type UpgradeSpec,
+  upgradeSpec,
+  upgradeType,
+  waveEnds,
+} from '../../../libs/members/upgrade/resource.ts';
+import { compareVersions } from '../../../libs/members/versions.ts';
+import { findPlace } from '../follow/place.ts';
+import { foreseeEdit, type Looking } from '../foresee/foresee.ts';
+import { namespaceFrom } from '../records/arguments.ts';
+import { confirm } from '../show/confirm.ts';
+import { forecastLines } from '../show/forecast.ts';
+import { paintFor } from '../show/paint.ts';
+
+interface UpgradeOptions {
+  to: string;
+  wave?: string;
+  wellFor?: string;
+  selector?: string;
+  namespace?: string;
+  name?: string;
+  yes?: true;
+  dryRun?: true;
+  dir: string;
+}
+
+const help = `
+It foresees the upgrade of each cluster, as "quorate plan" does, and asks. Then it makes an
+Upgrade, which goes on without this command. One failure stops that.
+
+Exit code: 0 begun, or only foreseen; 1 not begun.
+
+Example:
+  quorate upgrade ${engineNames[0]} --to 3.5 --wave 1,10%,50%`;
+
+export function addUpgrade(program: Command): void {
+  program
+    .command('upgrade')
+    .description('bring many clusters to another version, in waves')
+    .argument('<engine>', `the database: ${engineNames.join(', ')}`)
+    .requiredOption('--to <version>', 'the new version; of an App, the tag of its image')
+    .option('--wave <sizes>', 'how many have it after each wave, before the rest (default: 1,10%,50%)')
+    .option('--well-for <time>', 'how long all must be well before the next wave (default: 10m)')
+    .option('-l, --selector <labels>', 'only clusters with these labels, e.g. tier=test,team=shop')
+    .option('-n, --namespace <namespace>', 'that of the Upgrade (default: that of the kubeconfig)')
+    .option('--name <name>', 'the name of the Upgrade (default: the database and the time)')
+    .option('-y, --yes', 'do not ask')
+    .option('--dry-run', 'only foresee it')
+    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .addHelpText('after', help)
+    .action(upgrade);
+}
+
+async function upgrade(engine: string, options: UpgradeOptions, command: Command): Promise<void> {
+  const database = databases.find(({ name }) => name === engine);
+  if (!database) return command.error(`error: there is no database "${engine}"`);
+  const { data: asked, error } = specOf(database, options);
+  if (!asked)
+    return command.error(`error: ${error.issues.map((each) => `${each.path.join('.')}: ${each.message}`)}`);
+  if (!options.yes && !options.dryRun && !process.stdin.isTTY)
+    command.error('error: there is no terminal to ask at; with --yes it begins without a question');
+
+  const { kube: id, kubeconfigPath, namespaces } = await findPlace(options.dir);
+  const kube = connectKube({ id, kubeconfigPath, namespaces });
+  const dryKube = connectKube({ id, kubeconfigPath, dryRun: true });
+  const looking: Looking = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
+  const namespace = namespaceFrom(options.namespace);
+  try {
+    const chosen = await chosenClusters(database, asked, { ...looking, namespace });
+    const spec = { ...asked, to: wholeVersion(database, chosen, asked.to) };
+    const behind = chosen.filter((cluster) => isBehind(clusterFact(cluster, spec.to), spec.to));
+    if (behind.length === 0) return console.log(`None of ${chosen.length} clusters is behind ${spec.to}.`);
+    const isClear = await foreseeAll(looking, database, spec, behind);
+    if (isClear && options.dryRun) return;
+    if (!isClear || !(options.yes || (await confirm('Begin?', process.stdin, process.stderr)))) {
+      console.log('Nothing was begun.');
+      process.exitCode = 1;
+      return;
+    }
+    const name = options.name ?? `${engine}-${new Date().toISOString().replaceAll(/\D/g, '').slice(0, 14)}`;
+    const typed = { apiVersion: apiVersionOf(upgradeType), kind: upgradeType.kind };
+    await kube.create(upgradeType, { ...typed, metadata: { namespace, name }, spec });
+    const it = `upgrades.quorate.io ${name} --namespace ${namespace}`;
+    console.log(`Begun. Watch it, or pause it:\n  kubectl get ${it} --watch`);
+    console.log(`  kubectl patch ${it} --type merge -p '{"spec":{"paused":true}}'`);
+  } finally {
+    await Promise.all([kube.close(), dryKube.close()]);
+  }
+}
+
+function specOf({ resource }: Engine, { to, wave, wellFor, selector }: UpgradeOptions) {
+  const waves = wave?.split(',').map((size) => (/^\d+$/.test(size) ? Number(size) : size));
+  const pairs = selector?.split(',').map((pair) => /^([^=!]+)=([^=]*)$/.exec(pair)?.slice(1) ?? [pair]);
+  return upgradeSpec.safeParse({
+    kind: resource.kind,
+    to,
+    waves,
+    wellFor,
+    selector: Object.fromEntries(pairs ?? []),
+  });
+}
+
+/** Where the kind wants more than `3.5`, the newest such version that Quorate is tested with. */
+function wholeVersion({ resource, example }: Engine, [first]: KubeObject[], to: string): string {
+  if (!first || resource.spec.safeParse(editedTo(first, to)['spec']).success) return to;
+  const known = Object.keys({ ...example?.servers.releases, ...example?.servers.downloads?.lists });
+  const fitting = known.filter((version) => version.startsWith(`${to}.`));
+  return fitting.sort(compareVersions).at(-1) ?? to;
+}
+
+/** Prints a line for each cluster, and the whole forecast of one that would not come to rest. Returns whether all would. */
+async function foreseeAll(
+  looking: Looking,
+  engine: Engine,
+  { waves, to }: UpgradeSpec,
+  clusters: KubeObject[],
+): Promise<boolean> {
+  const ends = waveEnds(waves, clusters.length);
+  let isClear = true;
+  for (const [index, cluster] of clusters.entries()) {
+    const { namespace = '', name } = cluster.metadata;
+    const key = { engine: engine.name, namespace, name };
+    const foreseen = await foreseeEdit(looking, { engine, key, object: editedTo(cluster, to) });
+    const { steps, end, reason } = foreseen.forecast;
+    const wave = ends.findIndex((last) => index < last) + 1;
+    const how = `${steps.length} ${steps.length === 1 ? 'step' : 'steps'}, then ${reason}`;
+    console.log(`Wave ${wave}  ${foreseen.key}  ${versionOf(cluster)} → ${to}  ${how}`);
+    if (end === 'rests') continue;
+    isClear = false;
+    console.log(['', ...forecastLines(foreseen, paintFor(process.stdout)), ''].join('\n'));
+  }
+  return isClear;
+}
