@@ -182,6 +182,13 @@ export const values = z.strictObject({
     .describe(
       `Which clusters are looked after where \`namespaces\` is empty: \`all\`, or \`annotated\`, only those with the annotation ${clusterWideAnnotations}, beside releases for single namespaces, which leave these alone.`,
     ),
+  channel: z
+    .string()
+    .regex(/^[a-z0-9][a-z0-9-]*$/)
+    .default('main')
+    .describe(
+      'Any other than `main` makes a second release, e.g. of the next version, for the clusters that name it in their label `quorate.io/channel` (docs/upgrade.md).',
+    ),
   logLevel: z
     .enum(['debug', 'info', 'warn', 'error'])
     .default('info')

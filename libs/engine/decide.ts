@@ -12,6 +12,8 @@ export interface Given {
   deleting: boolean;
   /** Why the resource is left to another operator, where it is. */
   leftAlone?: string | undefined;
+  /** The annotations that hand it from one release to another, where that is due. */
+  handOver?: Record<string, string | null> | undefined;
   facts: unknown;
   nowMs: number;
 }
@@ -22,7 +24,8 @@ export interface Given {
  */
 export function decide(planner: Planner, given: Given): { spec: unknown; plan: Plan } {
   const { facts, nowMs } = given;
-  if (given.leftAlone !== undefined) return { spec: given.spec, plan: notOurs(given.leftAlone) };
+  if (given.leftAlone !== undefined)
+    return { spec: given.spec, plan: notOurs(given.leftAlone, given.handOver) };
   const plan = (spec: unknown) => planner.plan(spec, facts, nowMs);
   if (given.spec === undefined) return { spec: undefined, plan: plan(undefined) };
   const read = planner.resource.spec.safeParse(given.spec);

@@ -130,6 +130,12 @@ export const decisionSchema = z
           .string()
           .optional()
           .describe('Why it is left to another operator; nothing was observed or done then.'),
+        handOver: z
+          .record(z.string(), z.string().nullable())
+          .optional()
+          .describe(
+            'The annotations by which it goes from one release of Quorate to another; only these were written.',
+          ),
       })
       .optional()
       .describe('The custom resource as the pass read it; absent where there is none.'),

@@ -120,6 +120,12 @@ test('a resource that is left to another operator is read, and nothing else is d
   assert.deepEqual(replay(engine, decision), { outcome: 'equal' });
 });
 
+test('what a deleted resource has left is not touched by the release of another channel', async () => {
+  const engine = counterEngine({ observe: () => assert.fail('it is none of ours') });
+  const decision = await pass(createMemoryKube(), engine, undefined, { ...everything, channel: 'next' });
+  assert.deepEqual([decision.plan, decision.error], [undefined, undefined]);
+});
+
 test('the recorded facts are the very ones that were planned with, so the record can be replayed', async () => {
   let planned: unknown;
   const engine = counterEngine({

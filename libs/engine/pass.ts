@@ -1,10 +1,11 @@
-import { QuorateError } from '../errors/catalogue.ts';
+import { isError, QuorateError } from '../errors/catalogue.ts';
 import { resourceTypeOf } from '../kube/definition.ts';
 import { type ClusterKey, formatKey } from '../kube/key.ts';
 import type { Kube } from '../kube/kube.ts';
-import type { KubeObject } from '../kube/object.ts';
+import type { KubeObject, ResourceType } from '../kube/object.ts';
 import { act, checkHeld, describeFailure } from './act.ts';
-import type { Engine } from './contract.ts';
+import { type Elsewhere, elsewhere, mainChannel } from './channel.ts';
+import type { Engine, StepAction } from './contract.ts';
 import { decide } from './decide.ts';
 import { type Decision, decisionFormat } from './decision.ts';
 import { whyUnfit } from './fit.ts';
@@ -65,14 +66,22 @@ export async function runPass(options: PassOptions): Promise<Decision> {
   try {
     const read = await kube.get(type, key.namespace, key.name, signal);
     if (read) decision.resource = identify(read);
-    const resource = read && fit(read);
-    // A resource that is gone says nothing. What it left behind goes, whoever comes first, as Kubernetes would have it.
-    const why = resource && leftAlone(options.scope, engine.resource, resource);
-    if (resource && why !== undefined) {
-      decision.resource = { ...identify(resource), leftAlone: why };
-      decision.plan = plainJson(notOurs(why));
-      return decision;
+    const { channel = mainChannel } = options.scope;
+    // A resource that is gone says nothing. What it left behind goes, whoever of the main channel comes first, as Kubernetes would have it.
+    if (!read && channel !== mainChannel) return decision;
+    const why = read && leftAlone(options.scope, engine.resource, read);
+    const other: Elsewhere | undefined =
+      why === undefined ? read && elsewhere(channel, read.metadata) : { why };
+    if (read && other) {
+      const { handOver } = other;
+      decision.resource = { ...identify(read), leftAlone: other.why, ...(handOver && { handOver }) };
+      const plan = notOurs(other.why, handOver);
+      decision.plan = plainJson(plan);
+      const handing = { ...engine, steps: { handOver: annotate(type, read) } };
+      const acted = await act(handing, plan.steps, { key, kube, signal }, now, []);
+      return { ...decision, steps: acted.records, ...(acted.error && { error: acted.error }) };
     }
+    const resource = read && fit(read);
     const facts = plainJson(await engine.observe({ key, kube, resource, signal }));
     decision.facts = recorded(facts);
     decision.nowMs = now();
@@ -101,6 +110,25 @@ export async function runPass(options: PassOptions): Promise<Decision> {
   }
   return decision;
 }
+
+/** Writes annotations on the resource, unless it has changed since it was read. */
+const annotate =
+  (type: ResourceType, { metadata: { uid, resourceVersion } }: KubeObject): StepAction =>
+  async (annotations, { key, kube, signal }) => {
+    try {
+      await kube.patch(
+        type,
+        key.namespace,
+        key.name,
+        { metadata: { uid, resourceVersion, annotations } },
+        signal,
+      );
+      return { outcome: 'done' };
+    } catch (error) {
+      if (!isError(error, 'KUBE_CONFLICT')) throw error;
+      return { outcome: 'moved', detail: 'the resource changed since it was read' };
+    }
+  };
 
 /** The resource, without its spec where that is being deleted anyway. Throws SPEC_UNFIT. */
 function fit(resource: KubeObject): KubeObject {

@@ -24,6 +24,7 @@ export function replay(planner: Planner, decision: Decision): Replayed {
       spec: resource === undefined ? undefined : spec,
       deleting: resource?.deleting === true,
       leftAlone: resource?.leftAlone,
+      handOver: resource?.handOver,
       facts,
       nowMs,
     };

@@ -1,5 +1,6 @@
 import type { ResourceDefinition } from '../kube/definition.ts';
 import type { KubeObject } from '../kube/object.ts';
+import type { Elsewhere } from './channel.ts';
 import type { Plan } from './contract.ts';
 
 /** Whose clusters one Quorate looks after, where others may work beside it in one Kubernetes cluster. */
@@ -8,6 +9,8 @@ export interface Scope {
   namespaces?: readonly string[] | undefined;
   /** Of every namespace, only those that ask for an operator of the whole Kubernetes cluster. */
   annotatedOnly: boolean;
+  /** Only those that this channel holds, see channel.ts; the main one where it is `undefined`. */
+  channel?: string | undefined;
 }
 
 export const everything: Scope = { annotatedOnly: false };
@@ -32,10 +35,10 @@ export function leftAlone(
   return `without the annotation ${annotation}: ${value} it is left to an operator of its namespace`;
 }
 
-/** What is decided then: another operator may be at work, so there is nothing to do and nothing to say. */
-export const notOurs = (why: string): Plan => ({
+/** What is decided then: another operator may be at work, so there is nothing to say, and nothing to do but a handover. */
+export const notOurs = (why: string, handOver?: Elsewhere['handOver']): Plan => ({
   reason: 'NotOurs',
   message: why,
-  steps: [],
+  steps: handOver ? [{ step: 'handOver', why, args: handOver }] : [],
   status: undefined,
 });

@@ -55,7 +55,11 @@ export function workerService(engines: Engine[]): Service<typeof workerSettings>
       const counts = opened.adopt(observed(kube.id, tasks), (each) => each.end());
       const pass = reconcile({
         ...{ kube, engines, worker: instance, digestKey, tracing, log: kubeLog },
-        scope: { namespaces: kube.namespaces, annotatedOnly: config.QUORATE_CLUSTER_WIDE === 'annotated' },
+        scope: {
+          namespaces: kube.namespaces,
+          annotatedOnly: config.QUORATE_CLUSTER_WIDE === 'annotated',
+          channel: config.QUORATE_CHANNEL,
+        },
         looks: createLooks({ periodMs, count: counts.look }),
         record(key, decision, signal) {
           counts.pass(decision);

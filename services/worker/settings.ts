@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { retentionSettings } from '../../libs/bus/retention.ts';
+import { channelLabel, mainChannel } from '../../libs/engine/channel.ts';
 import { clusterWideAnnotations } from '../../libs/engines/index.ts';
 import { redisSettings, settings } from '../../libs/service/config.ts';
 import { digestSettings } from '../../libs/service/digest-key.ts';
@@ -8,6 +9,13 @@ export const workerSettings = settings.extend({
   ...redisSettings.shape,
   ...retentionSettings.shape,
   ...digestSettings.shape,
+  QUORATE_CHANNEL: z
+    .string()
+    .regex(/^[a-z0-9][a-z0-9-]*$/, 'use lower-case letters, digits and dashes')
+    .default(mainChannel)
+    .describe(
+      `Any other than \`${mainChannel}\` looks only after resources that name it in their label \`${channelLabel}\`, beside the main one (docs/upgrade.md).`,
+    ),
   QUORATE_CLUSTER_WIDE: z
     .enum(['all', 'annotated'])
     .default('all')

@@ -169,10 +169,16 @@ describe('the values of the chart', () => {
     };
     const plain = await notes();
     assert.match(plain, /--namespace here rollout status deployment\/mine-worker/);
+    assert.match(plain, /quorate replay --all --since 7d/);
     assert.match(plain, /NATS and Redis are bundled/);
     const told = await notes('--set', 'namespaces={there,elsewhere},nats.url=nats://x,redis.url=redis://x');
     assert.match(told, /kubectl get etcd --namespace there/);
     assert.doesNotMatch(told, /bundled/);
+  });
+
+  test('makes a release for chosen clusters, which shares no queue with the first', async () => {
+    assert.match(JSON.stringify(await render({ channel: 'next' })), /"QUORATE_CHANNEL","value":"next"/);
+    await assert.rejects(render({ ...existingServers, channel: 'next' }), /kubeId/);
   });
 
   test('refuses a wrong value by its name', async () => {

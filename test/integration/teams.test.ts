@@ -1,4 +1,5 @@
 import { openFleet } from './teams/fleet.ts';
+import { nextVersion } from './teams/next-version.ts';
 import { presets } from './teams/presets.ts';
 import { waves } from './teams/waves.ts';
 
@@ -7,3 +8,4 @@ import { waves } from './teams/waves.ts';
 const fleet = await openFleet();
 presets(fleet);
 waves(fleet);
+nextVersion(fleet);

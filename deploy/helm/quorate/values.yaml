@@ -33,6 +33,10 @@ namespaces: []
 # which leave these alone.
 clusterWide: all
 
+# Any other than `main` makes a second release, e.g. of the next version, for the clusters that name
+# it in their label `quorate.io/channel` (docs/upgrade.md).
+channel: main
+
 # How much the services log; `info` is quiet while all is well.
 logLevel: info
 

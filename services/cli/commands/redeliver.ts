@@ -30,7 +30,7 @@ export function addRedelivery(command: Command): Command {
         'put the recorded events through the running workers again, at their pace; with --step one by one',
       ).conflicts(['at', 'export']),
     )
-    .option('--all', 'with --redeliver: those of every cluster')
+    .option('--all', 'those of every cluster')
     .option('--speed <factor>', 'with --redeliver: how many times as fast as they happened', parseSpeed, 1);
 }
 

@@ -2,15 +2,17 @@ import { createInterface } from 'node:readline/promises';
 import { type Command, Option } from 'commander';
 import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
+import { plannerOf } from '../../../libs/engines/planners.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
 import { kubeFrom, parseSince } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
 import { exportRecords } from '../records/export.ts';
 import { readRecording } from '../records/file.ts';
 import { recordedKey } from '../records/keys.ts';
-import { readRecords } from '../records/live.ts';
+import { eachDecision, readRecords } from '../records/live.ts';
 import { detailLines, reportLines } from '../replay/lines.ts';
 import { findAt, type Result, replayAll } from '../replay/results.ts';
+import { survey, surveyLines } from '../replay/survey.ts';
 import { paintFor } from '../show/paint.ts';
 import { addRedelivery, type RedeliverOptions, redeliverRecords } from './redeliver.ts';
 
@@ -36,6 +38,7 @@ It reads the records from NATS_URL, or from the "quorate up" that runs in this f
 Exit code: 0 all equal, 1 something differs, 2 it could not be replayed.
 
 Examples:
+  quorate replay --all --since 7d
   quorate replay ${exampleCluster.key} --since 2h
   quorate replay ${exampleCluster.name} --at 2026-01-31T12:00:00Z
   quorate replay ${exampleCluster.name} --export incident.quorate
@@ -85,6 +88,11 @@ async function replay(text: string | undefined, options: ReplayOptions, command:
     process.exitCode = exitCodes.equal;
     return;
   }
+  if (options.all) {
+    if (key !== undefined || options.at || options.step || options.export || options.from)
+      return command.error('error: --all goes without a cluster, --at, --step, --export and --from');
+    return replayEvery(options);
+  }
   if (key === undefined && options.from === undefined)
     return command.error(`error: name a cluster, e.g. ${exampleCluster.key}`);
   const entries = await (options.from === undefined
@@ -106,6 +114,21 @@ async function replay(text: string | undefined, options: ReplayOptions, command:
   else print(reportLines(results, paint));
   const isDifferent = seen.some(({ replayed }) => replayed.outcome === 'different');
   process.exitCode = isDifferent ? exitCodes.different : exitCodes.equal;
+}
+
+/** Replays what the bus keeps of all clusters. */
+async function replayEvery({ since, kube, dir }: ReplayOptions): Promise<void> {
+  const { signal } = new AbortController();
+  await withBus(dir, signal, async (bus) => {
+    const kept = await bus.keptSince('decisions');
+    const wanted = { kube: kubeFrom(kube), since: since ? { decisions: since } : {}, signal };
+    const found = await survey(eachDecision(bus, wanted), plannerOf);
+    console.log(surveyLines(found, paintFor(process.stdout)).join('\n'));
+    if (kept && (!since || kept > since)) console.log(`What is kept begins at ${kept.toISOString()}.`);
+    const { equal, different, unreadable } = found.counts;
+    if (different > 0) process.exitCode = exitCodes.different;
+    else if (equal > 0 && unreadable === 0) process.exitCode = exitCodes.equal;
+  });
 }
 
 /** Shows one pass after the other; returns those that were shown. */

@@ -1,7 +1,7 @@
 import type { Bus } from '../../../libs/bus/bus.ts';
 import type { ReadMessage } from '../../../libs/bus/read.ts';
 import { decisionFilter, eventFilter, redeliveredFilter } from '../../../libs/bus/subjects.ts';
-import { readDecision } from '../../../libs/engine/decision.ts';
+import { type Decision, readDecision } from '../../../libs/engine/decision.ts';
 import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { isError } from '../../../libs/errors/catalogue.ts';
 import type { ClusterKey } from '../../../libs/kube/key.ts';
@@ -25,6 +25,15 @@ export async function readRecords(bus: Bus, wanted: RecordsWanted): Promise<Reco
     return entries;
   });
   return (await Promise.all(read)).flat();
+}
+
+/** The records of passes one by one, however many there are; `undefined` for one that cannot be read. */
+export async function* eachDecision(bus: Bus, wanted: RecordsWanted): AsyncGenerator<Decision | undefined> {
+  const [, , decisions] = sourcesOf(wanted);
+  for await (const message of bus.read({ ...decisions, signal: wanted.signal })) {
+    const [entry] = entryOf(message);
+    yield entry && 'decision' in entry ? entry.decision : undefined;
+  }
 }
 
 /** Whether the bus keeps anything of it. */

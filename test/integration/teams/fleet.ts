@@ -11,6 +11,7 @@ import { appResource } from '../../../libs/engines/app/resource.ts';
 import { engines } from '../../../libs/engines/index.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
+import { parseKey } from '../../../libs/kube/key.ts';
 import {
   apiVersionOf,
   type KubeCondition,
@@ -93,11 +94,11 @@ export async function openFleet(settings: Record<string, string> = {}) {
       });
       return (await run).stdout;
     },
-    async decisions(kubeId = 'local') {
+    async decisions(kubeId = 'local', key = '') {
       const all: Decision[] = [];
       for await (const { payload } of bus.read({
         stream: 'decisions',
-        filter: decisionFilter(kubeId),
+        filter: decisionFilter(kubeId, parseKey(key)),
         signal,
       }))
         all.push(JSON.parse(payload));

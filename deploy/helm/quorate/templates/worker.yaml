@@ -22,6 +22,13 @@
   value: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 - name: QUORATE_CLUSTER_WIDE
   value: {{ .Values.clusterWide }}
+{{- if ne .Values.channel "main" }}
+{{- if and (or .Values.nats.url .Values.redis.url) (eq .Values.kubeId "local") }}
+{{- fail "kubeId: a second release needs one of its own where it may share NATS or Redis with the first" }}
+{{- end }}
+- name: QUORATE_CHANNEL
+  value: {{ .Values.channel | quote }}
+{{- end }}
 {{- end }}
 {{- $replicas := dict "replicas" .Values.worker.replicas }}
 {{- if include "quorate.autoscaler" . }}

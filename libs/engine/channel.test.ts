@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import fc from 'fast-check';
+import { mergePatch } from '../kube/merge-patch.ts';
+import type { ObjectMeta } from '../kube/object.ts';
+import { channelLabel, elsewhere, mainChannel } from './channel.ts';
+
+const releases = [mainChannel, 'next', 'other'];
+
+const happening = fc.oneof(
+  fc.record({ label: fc.constantFrom(...releases, 'mistyped', null) }),
+  fc.record({ passOf: fc.constantFrom(...releases) }),
+);
+
+test('whatever is labelled when, one release that is there holds a resource, and loses it only in a pass of its own', () => {
+  fc.assert(
+    fc.property(fc.array(happening, { maxLength: 30 }), fc.constantFrom(...releases), (history, last) => {
+      let metadata: ObjectMeta = { name: 'a' };
+      let holder = mainChannel;
+      const ending = [{ label: last }, ...[...releases, ...releases].map((passOf) => ({ passOf }))];
+      for (const each of [...history, ...ending]) {
+        const patch =
+          'label' in each
+            ? { labels: { [channelLabel]: each.label } }
+            : { annotations: elsewhere(each.passOf, metadata)?.handOver ?? {} };
+        metadata = mergePatch(metadata, patch) as ObjectMeta;
+        const holding = releases.filter((release) => {
+          const { why } = elsewhere(release, metadata) ?? {};
+          return why === undefined || why.startsWith('it goes');
+        });
+        assert.equal(holding.length, 1);
+        if (holding[0] !== holder) assert.deepEqual({ ...each }, { passOf: holder });
+        holder = holding[0] ?? '';
+      }
+      assert.equal(elsewhere(last, metadata), undefined);
+    }),
+  );
+});
