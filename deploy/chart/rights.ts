@@ -44,8 +44,31 @@ const textOf = ({ apiGroup, resources, verbs, resourceNames, why }: Rule): strin
     `  verbs: [${verbs.join(', ')}]`,
   ].join('\n');
 
+/** The kind of each engine in the value `engines`. */
+const outside = [{ group: '{{ .group }}', plural: '{{ .plural }}' }];
+
+/** What the services may do to these, by the name of the template. */
+const outsideRules: Record<string, Rule[]> = {
+  'watcher.engineRules': rulesFor(outside, ['list', 'watch']),
+  'watcher.definitionRules': [
+    {
+      ...{ apiGroup: 'apiextensions.k8s.io', resources: ['customresourcedefinitions'], verbs: ['get'] },
+      resourceNames: ['{{ .plural }}.{{ .group }}'],
+    },
+  ],
+  'worker.engineRules': [
+    ...rulesFor(outside, ['get', 'list', 'patch']),
+    ...rulesFor(outside, ['update'], '/finalizers'),
+  ],
+  'observer.engineRules': [...rulesFor(outside, ['get']), ...rulesFor(outside, ['patch'], '/status')],
+};
+
 const template = (name: string, rules: Rule[]): string =>
-  `{{- define "quorate.${name}" }}\n${rules.map(textOf).join('\n')}\n{{- end }}\n`;
+  [
+    ...[`{{- define "quorate.${name}" }}`, ...rules.map(textOf)],
+    ...['{{- range .Values.engines }}', ...(outsideRules[name] ?? []).map(textOf), '{{- end }}'],
+    '{{- end }}\n',
+  ].join('\n');
 
 export function rightsTemplates(engines: readonly Engine[]): string {
   const kinds = engines.map(({ resource }) => resource);

@@ -189,6 +189,18 @@ export const values = z.strictObject({
     .describe(
       'Any other than `main` makes a second release, e.g. of the next version, for the clusters that name it in their label `quorate.io/channel` (docs/upgrade.md).',
     ),
+  engines: z
+    .array(
+      z.strictObject({
+        package: z.string().regex(/^[^,\s]+$/),
+        group: z.string().regex(/^[a-z0-9-]+(\.[a-z0-9-]+)+$/),
+        plural: z.string().regex(/^[a-z][a-z0-9]*$/),
+      }),
+    )
+    .default([])
+    .describe(
+      'Engines of your own that the image has, as `[{package: …, group: …, plural: …}]`: the package, and the resource that the services get rights for (docs/outside-engines.md).',
+    ),
   logLevel: z
     .enum(['debug', 'info', 'warn', 'error'])
     .default('info')

@@ -5,6 +5,7 @@ import { restoreEngine } from '../members/restore/engine.ts';
 import { upgradeEngine } from '../members/upgrade/engine.ts';
 import { etcdRequests } from './etcd/requests/index.ts';
 import { engineNames } from './names.ts';
+import { checkDistinct, outsideEngines } from './outside.ts';
 
 /** The databases that Quorate runs. */
 export const databases: Engine[] = await Promise.all(
@@ -13,6 +14,8 @@ export const databases: Engine[] = await Promise.all(
     return withPresets(engine);
   }),
 );
+
+databases.push(...(await outsideEngines(process.env['QUORATE_ENGINES'])).map(withPresets));
 
 /** Everything that gets passes: the databases, and what is done with any of them. */
 export const engines: Engine[] = [
@@ -23,6 +26,8 @@ export const engines: Engine[] = [
   presetEngine(databases),
   upgradeEngine(databases),
 ];
+
+checkDistinct(engines);
 
 /** The annotations by which clusters ask for an operator of every namespace, for texts. */
 export const clusterWideAnnotations = [

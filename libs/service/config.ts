@@ -99,6 +99,12 @@ export const settings = z.object({
     .describe(
       'Only clusters of these namespaces are looked after, separated by commas; without it, those of every namespace.',
     ),
+  QUORATE_ENGINES: z
+    .string()
+    .optional()
+    .describe(
+      'Packages or files with more engines, separated by commas (docs/outside-engines.md). The same for all services and the command line.',
+    ),
   QUORATE_INSTANCE: z
     .string()
     // In a container the process has number 1, and the host's name is the pod's.

@@ -3,6 +3,7 @@ import { engineNames } from '../../libs/engines/names.ts';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import { version } from '../../libs/service/version.ts';
 import { addApply } from './commands/apply.ts';
+import { addCrd } from './commands/crd.ts';
 import { addEvents } from './commands/events.ts';
 import { addNew } from './commands/new.ts';
 import { addPlan } from './commands/plan.ts';
@@ -35,6 +36,7 @@ export async function runProgram(argv: string[]): Promise<number> {
   addUpgrade(program);
   addRecover(program);
   addReplay(program);
+  addCrd(program);
   try {
     await program.parseAsync(argv);
     return Number(process.exitCode ?? 0);

@@ -37,6 +37,10 @@ clusterWide: all
 # it in their label `quorate.io/channel` (docs/upgrade.md).
 channel: main
 
+# Engines of your own that the image has, as `[{package: …, group: …, plural: …}]`: the package, and
+# the resource that the services get rights for (docs/outside-engines.md).
+engines: []
+
 # How much the services log; `info` is quiet while all is well.
 logLevel: info
 

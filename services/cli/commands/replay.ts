@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import { type Command, Option } from 'commander';
 import type { RecordingEntry } from '../../../libs/engine/recording.ts';
+import { engineOf } from '../../../libs/engines/index.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
 import { plannerOf } from '../../../libs/engines/planners.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
@@ -46,6 +47,9 @@ Examples:
   quorate replay ${exampleCluster.name} --redeliver --speed 10`;
 
 const exitCodes = { equal: 0, different: 1, refused: 2 };
+
+/** An engine from outside has no part that only thinks; only its plan is called. */
+const planners = (name: string) => plannerOf(name) ?? engineOf(name);
 
 export function addReplay(program: Command): Command {
   const command = program
@@ -101,7 +105,7 @@ async function replay(text: string | undefined, options: ReplayOptions, command:
   if (entries === undefined) return;
   const decisions = entries.flatMap((entry) => ('decision' in entry ? [entry.decision] : []));
   if (decisions.length === 0) return;
-  const results = replayAll(decisions);
+  const results = replayAll(decisions, planners);
   const print = (lines: string[]) => console.log(lines.join('\n'));
   const paint = paintFor(process.stdout);
   let seen = results;
@@ -122,7 +126,7 @@ async function replayEvery({ since, kube, dir }: ReplayOptions): Promise<void> {
   await withBus(dir, signal, async (bus) => {
     const kept = await bus.keptSince('decisions');
     const wanted = { kube: kubeFrom(kube), since: since ? { decisions: since } : {}, signal };
-    const found = await survey(eachDecision(bus, wanted), plannerOf);
+    const found = await survey(eachDecision(bus, wanted), planners);
     console.log(surveyLines(found, paintFor(process.stdout)).join('\n'));
     if (kept && (!since || kept > since)) console.log(`What is kept begins at ${kept.toISOString()}.`);
     const { equal, different, unreadable } = found.counts;

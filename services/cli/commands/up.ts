@@ -14,6 +14,7 @@ folder of its own.
 
 With KUBECONFIG, NATS_URL or REDIS_URL in the environment it uses what they name
 instead of starting its own. Ctrl-C stops all that it started.
+QUORATE_ENGINES names packages with engines of your own.
 
 Examples:
   quorate up --example              start everything and the example of ${engineNames[0]}

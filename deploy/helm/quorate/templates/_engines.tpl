@@ -15,6 +15,11 @@
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list, watch]
+{{- range .Values.engines }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}]
+  verbs: [list, watch]
+{{- end }}
 {{- end }}
 {{- define "quorate.watcher.definitionRules" }}
 # To see at the start that its kinds are installed, in a version that says all it needs.
@@ -22,6 +27,12 @@
   resources: [customresourcedefinitions]
   resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, presets.quorate.io, upgrades.quorate.io]
   verbs: [get]
+{{- range .Values.engines }}
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [{{ .plural }}.{{ .group }}]
+  verbs: [get]
+{{- end }}
 {{- end }}
 {{- define "quorate.worker.engineRules" }}
 - apiGroups: [etcd.database.coreos.com]
@@ -86,6 +97,14 @@
 - apiGroups: [cert-manager.io]
   resources: [certificaterequests]
   verbs: [get]
+{{- range .Values.engines }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}]
+  verbs: [get, list, patch]
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}/finalizers]
+  verbs: [update]
+{{- end }}
 {{- end }}
 {{- define "quorate.observer.engineRules" }}
 - apiGroups: [etcd.database.coreos.com]
@@ -106,4 +125,12 @@
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters/status]
   verbs: [patch]
+{{- range .Values.engines }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}]
+  verbs: [get]
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}/status]
+  verbs: [patch]
+{{- end }}
 {{- end }}

@@ -14,6 +14,10 @@
 - name: QUORATE_NAMESPACES
   value: {{ join "," . | quote }}
 {{- end }}
+{{- with .Values.engines }}
+- name: QUORATE_ENGINES
+  value: "{{ range $index, $engine := . }}{{ if $index }},{{ end }}{{ $engine.package }}{{ end }}"
+{{- end }}
 - name: LOG_LEVEL
   value: {{ .Values.logLevel }}
 - name: QUORATE_HTTP_PORT

@@ -1,0 +1,64 @@
+import { registerHooks } from 'node:module';
+import { pathToFileURL } from 'node:url';
+import { z } from 'zod';
+import type { Engine } from '../engine/contract.ts';
+import { messageOf, QuorateError } from '../errors/catalogue.ts';
+
+const callable = z.custom((value) => typeof value === 'function', 'must be a function');
+const word = z.string().regex(/^[a-z][a-z0-9]*$/);
+
+/** Enough to tell at the start what would otherwise fail in every pass. */
+const exported = z.object({
+  engine: z.object({
+    ...{ name: word, version: z.number(), owned: z.array(z.unknown()) },
+    ...{ observe: callable, plan: callable, steps: z.record(z.string(), callable) },
+    resource: z.object({
+      ...{ group: z.string(), version: z.string(), kind: z.string(), plural: word },
+      ...{ spec: z.instanceof(z.ZodType), status: z.instanceof(z.ZodType) },
+    }),
+  }),
+});
+
+const refusal = (detail: string, cause?: unknown) =>
+  new QuorateError('CONFIG_INVALID', `QUORATE_ENGINES: ${detail}`, {}, cause);
+
+/**
+ * The engines of the packages or files that are named, with commas between, as they are found from the working folder. What they import
+ * as `quorate/…` is this very Quorate. Throws CONFIG_INVALID.
+ */
+export async function outsideEngines(named = ''): Promise<Engine[]> {
+  const names = named.split(',').flatMap((name) => name.trim() || []);
+  if (names.length === 0) return [];
+  const parentURL = pathToFileURL(`${process.cwd()}/`).href;
+  registerHooks({
+    resolve(specifier, context, next) {
+      if (specifier.startsWith('quorate/'))
+        return next(new URL(specifier.replace('quorate/', '../../'), import.meta.url).href, context);
+      return next(specifier, context.parentURL === import.meta.url ? { ...context, parentURL } : context);
+    },
+  });
+  return Promise.all(names.map(load));
+}
+
+async function load(name: string): Promise<Engine> {
+  const module = await import(name).catch((error: unknown) => {
+    throw refusal(`${name} cannot be loaded: ${messageOf(error)}`, error);
+  });
+  const problems = exported.safeParse(module).error?.issues ?? [];
+  const said = problems.map(({ path, message }) => `${path.join('.')}: ${message}`);
+  if (said.length > 0) throw refusal(`${name} exports no engine: ${said.join('; ')}`);
+  // The pods of backups know only our own.
+  const { copying: _copying, ...engine } = (module as { engine: Engine }).engine;
+  return engine;
+}
+
+/** Throws CONFIG_INVALID where an engine would get the clusters of another. */
+export function checkDistinct(engines: readonly Engine[]): void {
+  const names = engines.flatMap(({ name, resource: { group, kind, plural } }) => [
+    `the name ${name}`,
+    `the kind ${kind} of ${group}`,
+    `the resource ${plural}.${group}`,
+  ]);
+  const twice = names.find((name, index) => names.indexOf(name) !== index);
+  if (twice !== undefined) throw refusal(`two engines have ${twice}`);
+}

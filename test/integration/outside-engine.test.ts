@@ -1,0 +1,93 @@
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { after, test } from 'node:test';
+import { promisify } from 'node:util';
+import { parse } from 'yaml';
+import { render, workloadsOf } from '../chart.ts';
+import { hasEnded } from '../child.ts';
+import { until } from '../wait.ts';
+
+/** The package of docs/outside-engines.md, installed in a folder that has nothing else. */
+
+const page = await readFile('docs/outside-engines.md', 'utf8');
+const block = (language: string) => RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\`$`, 'm').exec(page)?.[1] ?? '';
+
+const cwd = await mkdtemp(join(tmpdir(), 'quorate-outside-'));
+after(() => rm(cwd, { recursive: true, force: true }));
+
+async function install(name: string, code: string): Promise<void> {
+  const folder = join(cwd, 'node_modules', name);
+  await mkdir(folder, { recursive: true });
+  await writeFile(
+    join(folder, 'package.json'),
+    JSON.stringify({ name, type: 'module', exports: './index.js' }),
+  );
+  await writeFile(join(folder, 'index.js'), code);
+}
+await install('@acme/idler', block('js'));
+
+const main = resolve('services/cli/main.ts');
+const { KUBECONFIG: _kubeconfig, NATS_URL: _nats, REDIS_URL: _redis, ...inherited } = process.env;
+const having = (engines: string) => ({ cwd, env: { ...inherited, QUORATE_ENGINES: engines } });
+const quorate = async (args: string[], engines = '@acme/idler') =>
+  (await promisify(execFile)(process.execPath, [main, ...args], having(engines))).stdout;
+
+test('quorate up runs a cluster of it, whose passes can be replayed', async (t) => {
+  await writeFile(join(cwd, 'idler.yaml'), await quorate(['new', 'idler']));
+  const up = spawn(
+    process.execPath,
+    [main, 'up', '--file', 'idler.yaml', '--workers', '1'],
+    having('@acme/idler'),
+  );
+  const ended = new Promise((end) => up.once('close', end));
+  t.after(async () => {
+    up.kill('SIGINT');
+    await ended;
+  });
+  let printed = '';
+  for (const stream of [up.stdout, up.stderr]) stream.on('data', (part) => (printed += part));
+  await until('it runs', () => hasEnded(up) || printed.includes('Running until Ctrl-C'), 200_000);
+  assert.match(printed, /idler\/default\/example.*2 of 2/);
+  assert.match(await quorate(['replay', 'example']), /^\d+ passes replayed: \d+ equal/);
+});
+
+test('the chart loads it in every service, with the rights for its kind', async () => {
+  const values = parse(block('yaml'));
+  const { group, plural } = values.engines[0];
+  assert.equal(parse(await quorate(['crd', 'idler'])).metadata.name, `${plural}.${group}`);
+
+  const objects = await render(values);
+  for (const { kind, spec } of workloadsOf(objects).filter((each) => each.kind === 'Deployment')) {
+    const named = spec.template.spec.containers[0]?.env?.find(({ name }) => name === 'QUORATE_ENGINES');
+    assert.equal(named?.value, '@acme/idler', kind);
+  }
+  const roles = objects.filter(({ kind }) => kind === 'ClusterRole');
+  assert.ok(roles.length > 0);
+  for (const role of roles) {
+    const rules = role['rules'] as { apiGroups: string[]; resources: string[]; verbs: string[] }[];
+    const rightsTo = (itsGroup: string, itsPlural: string) =>
+      ['', '/status', '/finalizers'].map((part) =>
+        rules
+          .filter(
+            ({ apiGroups, resources }) => apiGroups[0] === itsGroup && resources.includes(itsPlural + part),
+          )
+          .flatMap(({ verbs }) => verbs)
+          .sort(),
+      );
+    assert.deepEqual(rightsTo(group, plural), rightsTo('quorate.io', 'apps'), role.metadata.name);
+  }
+});
+
+test('what is missing, is no engine, or would take the clusters of another is refused at the start', async () => {
+  await install('empty', 'export const engine = {};');
+  await install('twin', block('js').replace("name: 'idler'", "name: 'redis'"));
+  for (const [name, said] of [
+    ['absent', /QUORATE_ENGINES: absent cannot be loaded/],
+    ['empty', /QUORATE_ENGINES: empty exports no engine: engine\.name/],
+    ['twin', /QUORATE_ENGINES: two engines have the name redis/],
+  ] as const)
+    await assert.rejects(quorate(['--version'], name), said);
+});
