@@ -264,6 +264,9 @@ export const values = z.strictObject({
       .default([443, 6443])
       .describe('Ports of the Kubernetes API, as its service names it and as it listens.'),
   }),
+  usage: group('What clusters ask for and use (docs/usage.md).', {
+    everyMinutes: z.int().min(0).max(60).default(0).describe('How often a sample is taken; 0: never.'),
+  }),
   serviceMonitor: group('Metrics for the Prometheus operator.', {
     enabled: z
       .boolean()

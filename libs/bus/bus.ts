@@ -8,7 +8,13 @@ import { consumeEvents, type EventHandler } from './events.ts';
 import { type Burial, bury, publish } from './publish.ts';
 import { keptSince, lastEvents, type ReadMessage, type ReadOptions, read, removedCount } from './read.ts';
 import { defaultLimits, type StreamCare, type StreamName } from './streams.ts';
-import { decisionSubject, type EventParts, eventSubject, redeliveredSubject } from './subjects.ts';
+import {
+  decisionSubject,
+  type EventParts,
+  eventSubject,
+  redeliveredSubject,
+  usageSubject,
+} from './subjects.ts';
 
 /**
  * The message bus. It keeps itself connected for ever and its streams in place. Every method that needs an
@@ -46,6 +52,8 @@ export interface Bus {
   ): Promise<void>;
   /** Stores the record of one pass, once per id. Throws as `publishEvent` does. */
   publishDecision(kube: string, key: ClusterKey, id: string, record: object): Promise<'stored' | 'duplicate'>;
+  /** Stores a sample of what the clusters of a kube use. Throws as `publishEvent` does. */
+  publishUsage(kube: string, sample: object): Promise<void>;
   /**
    * Runs the handler on every record of a kube, in any order, until the signal is aborted. Any number of processes
    * share the records of one durable; a record comes again as an event does. After DECISION_UNREADABLE and KUBE_INVALID it
@@ -98,6 +106,9 @@ export async function connectBus(
     consumeEvents: (consumeOptions, handler) => consumeEvents(connection, consumeOptions, handler),
     publishDecision: async (kube, key, id, record) =>
       publish(connection, { subject: decisionSubject(kube, key), payload: encode(record), id }),
+    publishUsage: async (kube, sample) => {
+      await publish(connection, { subject: usageSubject(kube), payload: encode(sample) });
+    },
     consumeDecisions: (consumeOptions, handler) => consumeDecisions(connection, consumeOptions, handler),
     laterRecords: (record) => laterRecords(connection, record),
     keptSince: (stream) => keptSince(connection, stream),

@@ -57,6 +57,9 @@ export function decisionSubject(kube: string, key: ClusterKey): string {
   return [decisionsPrefix, ...[kube, key.engine, key.namespace, key.name].map(token)].join('.');
 }
 
+/** Samples of usage are kept beside the decisions, and as long. No kube has such an id, so no reader of decisions gets them. */
+export const usageSubject = (kube: string): string => `${decisionsPrefix}._usage.${token(kube)}`;
+
 /** The kube and the key of a decision's subject, or `undefined` where the text is no such subject. */
 export function parseDecisionSubject(subject: string): { kube: string; key: ClusterKey } | undefined {
   const [kube, engine, namespace, name, ...rest] = tokensAfter(decisionsPrefix, subject);

@@ -2,12 +2,13 @@
 
 const binary = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 const decimal = ['', 'k', 'M', 'G', 'T', 'P', 'E'];
+const fractions = ['', 'm', 'u', 'n'];
 
 /** As a number; `undefined` where the text is no quantity. */
 export function amountOf(quantity: string): number | undefined {
-  const [, number, unit = ''] = /^([0-9]+(?:\.[0-9]+)?)([EPTGMk]i?|Ki|m)?$/.exec(quantity) ?? [];
+  const [, number, unit = ''] = /^([0-9]+(?:\.[0-9]+)?)([EPTGMk]i?|Ki|[mun])?$/.exec(quantity) ?? [];
   if (number === undefined) return undefined;
-  if (unit === 'm') return Number(number) / 1000;
+  if (fractions.includes(unit)) return Number(number) / 1000 ** fractions.indexOf(unit);
   const power = binary.indexOf(unit);
   return Number(number) * (power > 0 ? 1024 ** power : 1000 ** decimal.indexOf(unit));
 }

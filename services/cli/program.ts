@@ -12,6 +12,7 @@ import { addReplay } from './commands/replay.ts';
 import { addStatus } from './commands/status.ts';
 import { addUp } from './commands/up.ts';
 import { addUpgrade } from './commands/upgrade.ts';
+import { addUsage } from './commands/usage.ts';
 import { addWhy } from './commands/why.ts';
 
 /** Runs one command line. Returns the exit code: 0 done, 1 an error, said in a line with what to do, 2 wrong usage; a command may set another. */
@@ -31,6 +32,7 @@ export async function runProgram(argv: string[]): Promise<number> {
   addStatus(program);
   addEvents(program);
   addWhy(program);
+  addUsage(program);
   addPlan(program);
   addApply(program);
   addUpgrade(program);

@@ -19,6 +19,7 @@ import { openOutbox } from './outbox.ts';
 import { reconcile } from './reconcile.ts';
 import { resync } from './resync.ts';
 import type { workerSettings } from './settings.ts';
+import { sampleUsage, usageMetrics } from './usage.ts';
 
 /**
  * How long a pass may go on after the process was asked to stop. With what comes before and after it, the process
@@ -40,6 +41,7 @@ export function workerService(engines: Engine[]): Service<typeof workerSettings>
       ...{ name: `worker ${instance}`, streams: retentionOf(config), log, signal },
     });
     const observed = workerMetrics(metrics, bus);
+    const usage = { everyMs: config.QUORATE_USAGE_MS ?? 0, latest: usageMetrics(metrics) };
     const digestKey = digestKeyOf(config);
     const access = redisAccess(config);
     const outage = shareOutage(createOutage(log, 'Redis', access.url));
@@ -89,6 +91,8 @@ export function workerService(engines: Engine[]): Service<typeof workerSettings>
           ...{ log: kubeLog, signal: kubeSignal },
         }),
         resync({ kube, engines, tasks, periodMs, log: kubeLog, signal: kubeSignal }),
+        usage.everyMs > 0 &&
+          sampleUsage({ kube, engines, bus, tasks, ...usage, log: kubeLog, signal: kubeSignal }),
       ]);
     }
 

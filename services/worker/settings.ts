@@ -41,6 +41,15 @@ export const workerSettings = settings.extend({
     .min(1000)
     .default(5000)
     .describe('How long after a worker was last heard of another takes its task over, in milliseconds.'),
+  QUORATE_USAGE_MS: z.coerce
+    .number()
+    .int()
+    .min(1000)
+    .max(3_600_000)
+    .optional()
+    .describe(
+      'How often a sample is taken of what clusters ask for and use, in milliseconds; without it, never.',
+    ),
   QUORATE_RESYNC_MS: z.coerce
     .number()
     .int()

@@ -1,11 +1,13 @@
 import { openFleet } from './teams/fleet.ts';
 import { nextVersion } from './teams/next-version.ts';
 import { presets } from './teams/presets.ts';
+import { usage, usageSettings } from './teams/usage.ts';
 import { waves } from './teams/waves.ts';
 
 /** What a platform for many teams needs, told in chapters of the same thirty small clusters. */
 
-const fleet = await openFleet();
+const fleet = await openFleet(usageSettings);
 presets(fleet);
 waves(fleet);
 nextVersion(fleet);
+usage(fleet);

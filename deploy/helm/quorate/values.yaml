@@ -238,6 +238,11 @@ networkPolicies:
     - 443
     - 6443
 
+# What clusters ask for and use (docs/usage.md).
+usage:
+  # How often a sample is taken; 0: never.
+  everyMinutes: 0
+
 # Metrics for the Prometheus operator.
 serviceMonitor:
   # Whether to make a ServiceMonitor; its kind must be installed.

@@ -1,5 +1,11 @@
 {{- define "quorate.worker.rules" }}
 {{- include "quorate.worker.engineRules" . }}
+{{- if .Values.usage.everyMinutes }}
+# To note what members use.
+- apiGroups: [metrics.k8s.io]
+  resources: [pods]
+  verbs: [list]
+{{- end }}
 {{- if .Values.worker.exec }}
 # To ask the members of an App with its own commands. Servers up to 1.34 ask for "get", later ones for "create" as well.
 - apiGroups: [""]
@@ -18,6 +24,10 @@
 {{- include "quorate.digestSettings" . }}
 - name: QUORATE_CONCURRENCY
   value: {{ .Values.worker.concurrency | quote }}
+{{- with .Values.usage.everyMinutes }}
+- name: QUORATE_USAGE_MS
+  value: {{ mul . 60000 | quote }}
+{{- end }}
 - name: QUORATE_IMAGE
   value: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 - name: QUORATE_CLUSTER_WIDE

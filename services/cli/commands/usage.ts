@@ -1,0 +1,101 @@
+import { type Command, Option } from 'commander';
+import { usageSubject } from '../../../libs/bus/subjects.ts';
+import { databases } from '../../../libs/engines/index.ts';
+import { isError, messageOf } from '../../../libs/errors/catalogue.ts';
+import { connectKube } from '../../../libs/kube/client.ts';
+import { readAs } from '../../../libs/members/backup/notes.ts';
+import { type Holding, readHoldings } from '../../../libs/members/usage/holdings.ts';
+import { usageSample } from '../../../libs/members/usage/sample.ts';
+import { findPlace, type Place } from '../follow/place.ts';
+import { parseSince } from '../records/arguments.ts';
+import { withBus } from '../records/connection.ts';
+import { align } from '../show/table.ts';
+import { type Account, account, hourMs, type Wanted } from '../usage/account.ts';
+import { cellsOf, gapLine } from '../usage/lines.ts';
+
+interface UsageOptions {
+  since?: Date;
+  by: 'cluster' | 'namespace';
+  hourly?: true;
+  csv?: true;
+  namespace?: string;
+  kube?: string;
+  dir: string;
+}
+
+const help = `
+It adds up the samples that workers take where usage is turned on (docs/usage.md). For times
+without samples it counts what Kubernetes still has, and names these gaps on standard error.
+
+Examples:
+  quorate usage --since 30d --by namespace
+  quorate usage --since 7d --hourly --csv > usage.csv`;
+
+export function addUsage(program: Command): void {
+  program
+    .command('usage')
+    .description('show what clusters have asked for and used: processor, memory, storage, backups')
+    .option('--since <time>', 'from then on, e.g. 30d, 2026-01-01T00:00:00Z (default: 1d)', (text) =>
+      parseSince(text, Date.now()),
+    )
+    .addOption(
+      new Option('--by <what>', 'a row for each').choices(['cluster', 'namespace']).default('cluster'),
+    )
+    .option('--hourly', 'a row for each hour, too')
+    .option('--csv', 'print CSV')
+    .option('-n, --namespace <namespace>', 'only this namespace (default: all)')
+    .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .addHelpText('after', help)
+    .action(usage);
+}
+
+async function usage(options: UsageOptions): Promise<void> {
+  const { since, by, namespace, csv } = options;
+  const place = await findPlace(options.dir, options.kube);
+  const namespaces = namespace === undefined ? place.namespaces : [namespace];
+  const kube = connectKube({ id: place.kube, kubeconfigPath: place.kubeconfigPath, namespaces });
+  const { signal } = new AbortController();
+  const holdings = await readHoldings(kube, databases, signal).finally(() => kube.close());
+  const toMs = Date.now();
+  const found = await accountAt(place, options.dir, holdings, {
+    ...{ fromMs: since?.getTime() ?? toMs - 24 * hourMs, toMs, isHourly: options.hourly === true },
+    nameOf(key) {
+      const [, its] = key.split('/');
+      if (namespace !== undefined && its !== namespace) return undefined;
+      return by === 'namespace' ? its : key;
+    },
+  });
+  // Names in Kubernetes have nothing that CSV would have to quote.
+  const rows = csv ? cellsOf(found, by, 6) : align(cellsOf(found, by, 2));
+  for (const cells of rows) console.log(cells.join(csv ? ',' : '  ').trimEnd());
+  for (const gap of found.gaps) console.error(gapLine(gap));
+}
+
+/** With the samples on the bus; without any where that cannot be asked. */
+async function accountAt(place: Place, dir: string, holdings: Holding[], wanted: Wanted): Promise<Account> {
+  if (place.natsUrl === undefined) return account([], holdings, wanted);
+  const { signal } = new AbortController();
+  // The sample that counts at the beginning was taken before it.
+  const since = new Date(Math.max(0, wanted.fromMs - 3 * hourMs));
+  try {
+    return await withBus(dir, signal, (bus) => {
+      async function* samples() {
+        for await (const { payload } of bus.read({
+          stream: 'decisions',
+          filter: usageSubject(place.kube),
+          since,
+          signal,
+        })) {
+          const sample = readAs(usageSample, payload);
+          if (sample) yield sample;
+        }
+      }
+      return account(samples(), holdings, wanted);
+    });
+  } catch (error) {
+    if (!isError(error, 'BUS_UNREACHABLE')) throw error;
+    console.error(`Without samples: ${messageOf(error)}`);
+    return account([], holdings, wanted);
+  }
+}

@@ -1,0 +1,86 @@
+import type { Holding } from '../../../libs/members/usage/holdings.ts';
+import { overdueAtMs, sum, type UsageSample } from '../../../libs/members/usage/sample.ts';
+
+/** What was held for how long, from samples, and between them from what Kubernetes still has. Pure. */
+
+export const hourMs = 3_600_000;
+
+export interface Period {
+  fromMs: number;
+  toMs: number;
+}
+
+export interface Row extends Period {
+  name: string;
+  /** Each amount times the hours for which it was held. */
+  amountHours: number[];
+}
+
+export interface Gap extends Period {
+  /** Why it is not known what was used, although there are samples; absent where there are none. */
+  unmeasured?: string | undefined;
+}
+
+export interface Account {
+  /** By time, then by name. */
+  rows: Row[];
+  gaps: Gap[];
+}
+
+export interface Wanted extends Period {
+  isHourly: boolean;
+  /** The name of the row that a cluster counts for; `undefined` for none. */
+  nameOf(key: string): string | undefined;
+}
+
+/** `samples` come in the order of time. Each counts until the next, unless that is overdue. */
+export async function account(
+  samples: AsyncIterable<UsageSample> | Iterable<UsageSample>,
+  holdings: readonly Holding[],
+  wanted: Wanted,
+): Promise<Account> {
+  const rows = new Map<string, Row>();
+  const gaps: Gap[] = [];
+  let countedToMs = wanted.fromMs;
+
+  function count(key: string, amounts: readonly number[], period: Period): void {
+    const name = wanted.nameOf(key);
+    if (name === undefined) return;
+    for (let atMs = period.fromMs; atMs < period.toMs; ) {
+      const hourStartMs = atMs - (atMs % hourMs);
+      const fromMs = wanted.isHourly ? Math.max(hourStartMs, wanted.fromMs) : wanted.fromMs;
+      const toMs = wanted.isHourly ? Math.min(hourStartMs + hourMs, wanted.toMs) : wanted.toMs;
+      const hours = (Math.min(toMs, period.toMs) - atMs) / hourMs;
+      const place = `${fromMs} ${name}`;
+      const more = amounts.map((amount) => amount * hours);
+      rows.set(place, { name, fromMs, toMs, amountHours: sum(rows.get(place)?.amountHours, more) });
+      atMs = toMs;
+    }
+  }
+
+  /** Counts the time up to then by this sample, or without one by the holdings. */
+  function advance(untilMs: number, sample: UsageSample | undefined): void {
+    const period = { fromMs: countedToMs, toMs: Math.min(untilMs, wanted.toMs) };
+    if (period.toMs <= period.fromMs) return;
+    countedToMs = period.toMs;
+    for (const [key, amounts] of Object.entries(sample?.clusters ?? {})) count(key, amounts, period);
+    for (const { key, amounts, sinceMs } of sample ? [] : holdings)
+      count(key, amounts, { ...period, fromMs: Math.max(sinceMs, period.fromMs) });
+    if (sample && sample.unmeasured === undefined) return;
+    const last = gaps.at(-1);
+    if (last?.toMs === period.fromMs && (last.unmeasured === undefined) === !sample) last.toMs = period.toMs;
+    else gaps.push({ ...period, unmeasured: sample?.unmeasured });
+  }
+
+  let before: UsageSample | undefined;
+  function reach(atMs: number): void {
+    if (before) advance(atMs <= overdueAtMs(before) ? atMs : before.atMs + before.everyMs, before);
+    advance(atMs, undefined);
+  }
+  for await (const sample of samples) {
+    reach(sample.atMs);
+    before = sample;
+  }
+  reach(wanted.toMs);
+  return { rows: [...rows.values()].sort((a, b) => a.fromMs - b.fromMs || (a.name < b.name ? -1 : 1)), gaps };
+}

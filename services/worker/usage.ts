@@ -1,0 +1,84 @@
+import { Gauge, type Registry } from 'prom-client';
+import type { Bus } from '../../libs/bus/bus.ts';
+import { usageSubject } from '../../libs/bus/subjects.ts';
+import type { Engine } from '../../libs/engine/contract.ts';
+import { describeError } from '../../libs/errors/catalogue.ts';
+import { parseKey } from '../../libs/kube/key.ts';
+import type { Kube } from '../../libs/kube/kube.ts';
+import { readAs } from '../../libs/members/backup/notes.ts';
+import { takeSample } from '../../libs/members/usage/holdings.ts';
+import {
+  type Measure,
+  measures,
+  overdueAtMs,
+  type UsageSample,
+  usageSample,
+} from '../../libs/members/usage/sample.ts';
+import type { Tasks } from '../../libs/queue/tasks.ts';
+import { wait } from '../../libs/service/backoff.ts';
+import type { Log } from '../../libs/service/log.ts';
+
+/** How often to ask at most whether a sample is due, in milliseconds. */
+const askEveryMs = 30_000;
+
+/**
+ * Once a period, one of all workers stores a sample of what the clusters of a kube hold. Each keeps the last one in `latest`, by kube,
+ * until the signal is aborted.
+ */
+export async function sampleUsage(options: {
+  kube: Kube;
+  engines: Engine[];
+  bus: Bus;
+  tasks: Tasks;
+  everyMs: number;
+  latest: Map<string, UsageSample>;
+  log: Log;
+  signal: AbortSignal;
+}): Promise<void> {
+  const { kube, engines, bus, tasks, everyMs, latest, log, signal } = options;
+  const store = async () => bus.publishUsage(kube.id, await takeSample(kube, engines, { everyMs, signal }));
+  while (!signal.aborted) {
+    try {
+      if (bus.connected()) await tasks.takeTurn('usage', everyMs, store);
+      const stored = bus.read({ stream: 'decisions', filter: usageSubject(kube.id), lastOnly: true, signal });
+      for await (const { payload } of stored) {
+        const sample = readAs(usageSample, payload);
+        if (sample) latest.set(kube.id, sample);
+      }
+    } catch (error) {
+      // What is down is logged by whoever found it down; the turn is due again the next time.
+      const { retryable, message } = describeError(error);
+      log[retryable ? 'debug' : 'warn']({ reason: message }, 'no sample of usage was taken');
+    }
+    await wait(Math.min(everyMs, askEveryMs), signal);
+  }
+  latest.delete(kube.id);
+}
+
+/** Metrics of the samples that are put into the map that this returns, by kube. One that is overdue tells nothing. */
+export function usageMetrics(registry: Registry): Map<string, UsageSample> {
+  const latest = new Map<string, UsageSample>();
+  const gauge = (name: string, what: string, shown: Measure[]) =>
+    new Gauge({
+      name,
+      help: `${what}, by kube, cluster_namespace, engine, cluster and measure: ${shown.join(', ')}; only where usage is sampled, the same from every worker`,
+      labelNames: ['kube', 'cluster_namespace', 'engine', 'cluster', 'measure'],
+      registers: [registry],
+      collect() {
+        this.reset();
+        for (const [kube, sample] of latest) {
+          if (overdueAtMs(sample) < Date.now()) continue;
+          const known = shown.filter((measure) => !(sample.unmeasured && measure.endsWith('Used')));
+          for (const [key, amounts] of Object.entries(sample.clusters)) {
+            const { engine = '', namespace = '', name: cluster = '' } = parseKey(key) ?? {};
+            const whose = { kube, cluster_namespace: namespace, engine, cluster };
+            for (const measure of known)
+              this.set({ ...whose, measure }, amounts[measures.indexOf(measure)] ?? 0);
+          }
+        }
+      },
+    });
+  gauge('quorate_usage_bytes', 'What a cluster holds', ['memoryAsked', 'memoryUsed', 'storage', 'backups']);
+  gauge('quorate_usage_cores', 'The processors of a cluster', ['cpuAsked', 'cpuUsed']);
+  return latest;
+}
