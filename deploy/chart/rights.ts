@@ -2,6 +2,7 @@ import type { Engine } from '../../libs/engine/contract.ts';
 import { definitionsOf } from '../../libs/engine/definitions.ts';
 import type { ResourceType } from '../../libs/kube/object.ts';
 import { backupResource } from '../../libs/members/backup/resource.ts';
+import { presetResource } from '../../libs/members/preset/resource.ts';
 import { restoreResource } from '../../libs/members/restore/resource.ts';
 
 /** What each service may do to the objects of all engines, as templates of the chart. What else it may stands in its own template. */
@@ -43,8 +44,31 @@ const textOf = ({ apiGroup, resources, verbs, resourceNames, why }: Rule): strin
     `  verbs: [${verbs.join(', ')}]`,
   ].join('\n');
 
+/** The kind of each engine in the value `engines`. */
+const outside = [{ group: '{{ .group }}', plural: '{{ .plural }}' }];
+
+/** What the services may do to these, by the name of the template. */
+const outsideRules: Record<string, Rule[]> = {
+  'watcher.engineRules': rulesFor(outside, ['list', 'watch']),
+  'watcher.definitionRules': [
+    {
+      ...{ apiGroup: 'apiextensions.k8s.io', resources: ['customresourcedefinitions'], verbs: ['get'] },
+      resourceNames: ['{{ .plural }}.{{ .group }}'],
+    },
+  ],
+  'worker.engineRules': [
+    ...rulesFor(outside, ['get', 'list', 'patch']),
+    ...rulesFor(outside, ['update'], '/finalizers'),
+  ],
+  'observer.engineRules': [...rulesFor(outside, ['get']), ...rulesFor(outside, ['patch'], '/status')],
+};
+
 const template = (name: string, rules: Rule[]): string =>
-  `{{- define "quorate.${name}" }}\n${rules.map(textOf).join('\n')}\n{{- end }}\n`;
+  [
+    ...[`{{- define "quorate.${name}" }}`, ...rules.map(textOf)],
+    ...['{{- range .Values.engines }}', ...(outsideRules[name] ?? []).map(textOf), '{{- end }}'],
+    '{{- end }}\n',
+  ].join('\n');
 
 export function rightsTemplates(engines: readonly Engine[]): string {
   const kinds = engines.map(({ resource }) => resource);
@@ -63,7 +87,11 @@ export function rightsTemplates(engines: readonly Engine[]): string {
       },
     ]),
     template('worker.engineRules', [
-      ...rulesFor(kinds, ['get', 'list', 'patch']),
+      ...rulesFor(
+        kinds.filter((kind) => kind !== presetResource),
+        ['get', 'list', 'patch'],
+      ),
+      ...rulesFor([presetResource], ['get', 'list']),
       ...rulesFor(
         made,
         ['create'],

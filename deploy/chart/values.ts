@@ -190,6 +190,25 @@ export const values = z.strictObject({
     .describe(
       `Which clusters are looked after where \`namespaces\` is empty: \`all\`, or \`annotated\`, only those with the annotation ${clusterWideAnnotations}, beside releases for single namespaces, which leave these alone.`,
     ),
+  channel: z
+    .string()
+    .regex(/^[a-z0-9][a-z0-9-]*$/)
+    .default('main')
+    .describe(
+      'Any other than `main` makes a second release, e.g. of the next version, for the clusters that name it in their label `quorate.io/channel` (docs/upgrade.md).',
+    ),
+  engines: z
+    .array(
+      z.strictObject({
+        package: z.string().regex(/^[^,\s]+$/),
+        group: z.string().regex(/^[a-z0-9-]+(\.[a-z0-9-]+)+$/),
+        plural: z.string().regex(/^[a-z][a-z0-9]*$/),
+      }),
+    )
+    .default([])
+    .describe(
+      'Engines of your own that the image has, as `[{package: …, group: …, plural: …}]`: the package, and the resource that the services get rights for (docs/outside-engines.md).',
+    ),
   logLevel: z
     .enum(['debug', 'info', 'warn', 'error'])
     .default('info')
@@ -255,6 +274,9 @@ export const values = z.strictObject({
       .array(z.int().min(1).max(65_535))
       .default([443, 6443])
       .describe('Ports of the Kubernetes API, as its service names it and as it listens.'),
+  }),
+  usage: group('What clusters ask for and use (docs/usage.md).', {
+    everyMinutes: z.int().min(0).max(60).default(0).describe('How often a sample is taken; 0: never.'),
   }),
   serviceMonitor: group('Metrics for the Prometheus operator.', {
     enabled: z

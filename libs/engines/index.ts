@@ -1,17 +1,22 @@
 import type { Engine } from '../engine/contract.ts';
 import { backupEngine } from '../members/backup/engine.ts';
+import { presetEngine, withPresets } from '../members/preset/engine.ts';
 import { restoreEngine } from '../members/restore/engine.ts';
+import { upgradeEngine } from '../members/upgrade/engine.ts';
 import { etcdRequests } from './etcd/requests/index.ts';
 import { mysqlRequests } from './mysql/requests/index.ts';
 import { engineNames } from './names.ts';
+import { checkDistinct, outsideEngines } from './outside.ts';
 
 /** The databases that Quorate runs. */
-const databases: Engine[] = await Promise.all(
+export const databases: Engine[] = await Promise.all(
   engineNames.map(async (name) => {
     const { engine } = (await import(`./${name}/index.ts`)) as { engine: Engine };
-    return engine;
+    return withPresets(engine);
   }),
 );
+
+databases.push(...(await outsideEngines(process.env['QUORATE_ENGINES'])).map(withPresets));
 
 /** Everything that gets passes: the databases, and what is done with any of them. */
 export const engines: Engine[] = [
@@ -20,7 +25,11 @@ export const engines: Engine[] = [
   restoreEngine(databases),
   ...etcdRequests(databases),
   ...mysqlRequests(databases),
+  presetEngine(databases),
+  upgradeEngine(databases),
 ];
+
+checkDistinct(engines);
 
 /** The annotations by which clusters ask for an operator of every namespace, for texts. */
 export const clusterWideAnnotations = [

@@ -3,12 +3,16 @@ import { engineNames } from '../../libs/engines/names.ts';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import { version } from '../../libs/service/version.ts';
 import { addApply } from './commands/apply.ts';
+import { addCrd } from './commands/crd.ts';
 import { addEvents } from './commands/events.ts';
+import { addNew } from './commands/new.ts';
 import { addPlan } from './commands/plan.ts';
 import { addRecover } from './commands/recover.ts';
 import { addReplay } from './commands/replay.ts';
 import { addStatus } from './commands/status.ts';
 import { addUp } from './commands/up.ts';
+import { addUpgrade } from './commands/upgrade.ts';
+import { addUsage } from './commands/usage.ts';
 import { addWhy } from './commands/why.ts';
 
 /** Runs one command line. Returns the exit code: 0 done, 1 an error, said in a line with what to do, 2 wrong usage; a command may set another. */
@@ -24,13 +28,17 @@ export async function runProgram(argv: string[]): Promise<number> {
     )
     .exitOverride();
   addUp(program);
+  addNew(program);
   addStatus(program);
   addEvents(program);
   addWhy(program);
+  addUsage(program);
   addPlan(program);
   addApply(program);
+  addUpgrade(program);
   addRecover(program);
   addReplay(program);
+  addCrd(program);
   try {
     await program.parseAsync(argv);
     return Number(process.exitCode ?? 0);

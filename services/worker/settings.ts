@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { retentionSettings } from '../../libs/bus/retention.ts';
+import { channelLabel, mainChannel } from '../../libs/engine/channel.ts';
 import { clusterWideAnnotations } from '../../libs/engines/index.ts';
 import { redisSettings, settings } from '../../libs/service/config.ts';
 import { digestSettings } from '../../libs/service/digest-key.ts';
@@ -8,6 +9,13 @@ export const workerSettings = settings.extend({
   ...redisSettings.shape,
   ...retentionSettings.shape,
   ...digestSettings.shape,
+  QUORATE_CHANNEL: z
+    .string()
+    .regex(/^[a-z0-9][a-z0-9-]*$/, 'use lower-case letters, digits and dashes')
+    .default(mainChannel)
+    .describe(
+      `Any other than \`${mainChannel}\` looks only after resources that name it in their label \`${channelLabel}\`, beside the main one (docs/upgrade.md).`,
+    ),
   QUORATE_CLUSTER_WIDE: z
     .enum(['all', 'annotated'])
     .default('all')
@@ -33,6 +41,15 @@ export const workerSettings = settings.extend({
     .min(1000)
     .default(5000)
     .describe('How long after a worker was last heard of another takes its task over, in milliseconds.'),
+  QUORATE_USAGE_MS: z.coerce
+    .number()
+    .int()
+    .min(1000)
+    .max(3_600_000)
+    .optional()
+    .describe(
+      'How often a sample is taken of what clusters ask for and use, in milliseconds; without it, never.',
+    ),
   QUORATE_RESYNC_MS: z.coerce
     .number()
     .int()

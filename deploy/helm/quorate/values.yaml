@@ -39,6 +39,14 @@ namespaces: []
 # which leave these alone.
 clusterWide: all
 
+# Any other than `main` makes a second release, e.g. of the next version, for the clusters that name
+# it in their label `quorate.io/channel` (docs/upgrade.md).
+channel: main
+
+# Engines of your own that the image has, as `[{package: …, group: …, plural: …}]`: the package, and
+# the resource that the services get rights for (docs/outside-engines.md).
+engines: []
+
 # How much the services log; `info` is quiet while all is well.
 logLevel: info
 
@@ -248,6 +256,11 @@ networkPolicies:
   apiServerPorts:
     - 443
     - 6443
+
+# What clusters ask for and use (docs/usage.md).
+usage:
+  # How often a sample is taken; 0: never.
+  everyMinutes: 0
 
 # Metrics for the Prometheus operator.
 serviceMonitor:

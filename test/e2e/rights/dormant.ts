@@ -2,6 +2,8 @@ import { engines } from '../../../libs/engines/index.ts';
 import type { DormantRight } from './compare.ts';
 
 const worker = { account: 'quorate-worker' };
+const observer = { account: 'quorate-observer' };
+const ofTeams = 'Only where there is such a resource, as in test/integration/teams.test.ts, in the sandbox.';
 /** Of what goes with its resource, Kubernetes' own garbage collection may be the first to take away. */
 const collected = 'The garbage collector of Kubernetes is often faster where a cluster is deleted.';
 
@@ -20,7 +22,8 @@ export const dormantRights: readonly DormantRight[] = [
     apiGroup: 'quorate.io',
     resource: 'apps',
     verb: 'patch',
-    reason: 'An App has no notes to be written. It has the rule of its group, whose other kinds have some.',
+    reason:
+      'An App has no notes to be written, only a preset or a version, as in test/integration/teams.test.ts.',
   },
   {
     ...worker,
@@ -44,6 +47,14 @@ export const dormantRights: readonly DormantRight[] = [
     ...{ ...worker, apiGroup: 'quorate.io', resource, verb: 'create' },
     reason: 'Only where a backup becomes a cluster, which its life tells: in CI, in the sandbox.',
   })),
+  ...['presets', 'upgrades'].flatMap((resource) =>
+    [
+      { ...worker, resource, verb: 'get' },
+      { ...observer, resource, verb: 'get' },
+      { ...observer, resource: `${resource}/status`, verb: 'patch' },
+    ].map((right) => ({ ...right, apiGroup: 'quorate.io', reason: ofTeams })),
+  ),
+  { ...worker, apiGroup: 'quorate.io', resource: 'upgrades', verb: 'patch', reason: ofTeams },
   { ...worker, apiGroup: '', resource: 'services', verb: 'delete', reason: collected },
   { ...worker, apiGroup: 'policy', resource: 'poddisruptionbudgets', verb: 'delete', reason: collected },
 ];

@@ -4,7 +4,7 @@
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [list, watch]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
   verbs: [list, watch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -15,24 +15,38 @@
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [list, watch]
+{{- range .Values.engines }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}]
+  verbs: [list, watch]
+{{- end }}
 {{- end }}
 {{- define "quorate.watcher.definitionRules" }}
 # To see at the start that its kinds are installed, in a version that says all it needs.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
-  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com]
+  resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com, presets.quorate.io, upgrades.quorate.io]
   verbs: [get]
+{{- range .Values.engines }}
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [{{ .plural }}.{{ .group }}]
+  verbs: [get]
+{{- end }}
 {{- end }}
 {{- define "quorate.worker.engineRules" }}
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [get, list, patch]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, upgrades]
   verbs: [get, list, patch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
   verbs: [get, list, patch]
+- apiGroups: [quorate.io]
+  resources: [presets]
+  verbs: [get, list]
 # Clusters that begin with a backup, and what clusters ask for by a schedule.
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters]
@@ -55,7 +69,7 @@
   verbs: [update]
 # Where the API server checks who may block an owner's deletion, as on OpenShift.
 - apiGroups: [quorate.io]
-  resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers]
+  resources: [redises/finalizers, postgreses/finalizers, mongodbs/finalizers, zookeepers/finalizers, kafkas/finalizers, cassandras/finalizers, nats/finalizers, apps/finalizers, backups/finalizers, restores/finalizers, presets/finalizers, upgrades/finalizers]
   verbs: [update]
 # Where the API server checks who may block an owner's deletion, as on OpenShift.
 - apiGroups: [mysql.oracle.com]
@@ -87,13 +101,21 @@
 - apiGroups: [cert-manager.io]
   resources: [certificaterequests]
   verbs: [get]
+{{- range .Values.engines }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}]
+  verbs: [get, list, patch]
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}/finalizers]
+  verbs: [update]
+{{- end }}
 {{- end }}
 {{- define "quorate.observer.engineRules" }}
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters, etcdbackups, etcdrestores]
   verbs: [get]
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores, presets, upgrades]
   verbs: [get]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters, mysqlbackups, mysqlbackupschedules, mysqlrestores]
@@ -102,9 +124,17 @@
   resources: [etcdclusters/status, etcdbackups/status, etcdrestores/status]
   verbs: [patch]
 - apiGroups: [quorate.io]
-  resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status]
+  resources: [redises/status, postgreses/status, mongodbs/status, zookeepers/status, kafkas/status, cassandras/status, nats/status, apps/status, backups/status, restores/status, presets/status, upgrades/status]
   verbs: [patch]
 - apiGroups: [mysql.oracle.com]
   resources: [mysqlclusters/status, mysqlbackups/status, mysqlbackupschedules/status, mysqlrestores/status]
   verbs: [patch]
+{{- range .Values.engines }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}]
+  verbs: [get]
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}/status]
+  verbs: [patch]
+{{- end }}
 {{- end }}
