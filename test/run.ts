@@ -9,12 +9,13 @@ import { isSandboxTested, noteSandboxTested } from './sandbox/tested.ts';
 
 /**
  * `npm test`: everything, in the order in which a failure is cheapest to find. `npm test -- unit` (or checks,
- * servers, sandbox, pipeline, e2e, faults) runs one part. `E2E=example,life npm test` runs these of the end-to-end tests alone.
+ * servers, sandbox, pipeline, e2e, console, faults) runs one part. `E2E=example,life npm test` runs these of the end-to-end tests alone.
  */
 const node = process.execPath;
 const parts: Record<string, [title: string, command: string[]][]> = {
   checks: [
     ['types', ['node_modules/.bin/tsc', '--noEmit']],
+    ['types of the page', ['node_modules/.bin/tsc', '-p', 'services/console/page']],
     ['lint and format', ['node_modules/.bin/biome', 'check', '--error-on-warnings', '.']],
     ['rules of the project', [node, 'test/checks/run.ts']],
     ['generated files', [node, 'deploy/generate.ts', '--check']],
@@ -43,6 +44,10 @@ const parts: Record<string, [title: string, command: string[]][]> = {
   // They wait more than they work.
   pipeline: [['the pipeline, with the smallest engine', tests(4, 'test/pipeline/*.test.ts')]],
   e2e: [['end-to-end tests', [node, 'test/e2e/main.ts', ...(process.env['E2E']?.split(',') ?? [])]]],
+  console: [
+    ['Chromium, which is installed once', [node, 'test/console/chromium.ts']],
+    ['the console, in a browser', tests(1, 'test/console/*.test.ts')],
+  ],
   faults: [
     ['faults, the quick part', [node, 'test/faults/main.ts', '--quick']],
     ['faults, bad input', tests(1, 'test/faults/input/*.test.ts')],

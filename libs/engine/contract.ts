@@ -39,6 +39,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   look?: Look<Facts>;
   /** What each member was in these facts, for people and in a word of the application's own, by pod name. */
   roles?(facts: Facts): Record<string, string>;
+  /** How each member stands to the others in these facts, by pod name: for the picture of a cluster. */
+  ties?(facts: Facts): Record<string, Tie>;
   /** How much more the application could lose and still serve, in these facts; `undefined` where nobody can tell. */
   margin?(facts: Facts): Margin | undefined;
   /**
@@ -81,6 +83,16 @@ export interface Margin {
   needed: number;
   /** The names of those that do not serve. */
   away: string[];
+}
+
+/** How a member stands to the others. What its database does not tell is absent. */
+export interface Tie {
+  /** Its shard or its zone, in words. */
+  group?: string | undefined;
+  /** The member whose data it copies. */
+  follows?: string | undefined;
+  /** How far it is behind that one. It is no number: facts leave out what changes with every write. */
+  lag?: 'in step' | 'behind' | 'cut off' | undefined;
 }
 
 /** What a simulated world begins with. */

@@ -2,7 +2,7 @@ import type { Engine, Plan } from './contract.ts';
 import { notOurs } from './scope.ts';
 
 /** What decides of an engine. It has no way to touch anything: what observes and acts is left out. */
-export type Planner = Pick<Engine, 'name' | 'version' | 'resource' | 'plan'>;
+export type Planner = Pick<Engine, 'name' | 'version' | 'resource' | 'plan' | 'roles' | 'ties' | 'margin'>;
 
 /** All that a decision is made from; the record of the pass holds all of it. */
 export interface Given {

@@ -14,10 +14,17 @@ const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
  * shows. Without the key of the digest nobody can try out guesses against it. An empty value is no secret. Pure.
  */
 export function redact<Json>(json: Json, digestKey: string): Json {
-  const keyId = digestOf(digestKey, 'the id of the key').slice(0, 4);
-  const tokenOf = (secret: string) => `(secret ${keyId}-${digestOf(digestKey, secret).slice(0, 16)})`;
-  return replaceSecrets(json, (secret) => secret && tokenOf(secret)) as Json;
+  return replaceSecrets(json, (secret) => secret && tokenOf(secret, digestKey)) as Json;
 }
+
+/** The other way round: where a secret's place has a token that `redact` made of a secret of `original`, that secret again. Pure. */
+export function unredact<Json>(json: Json, original: unknown, digestKey: string): Json {
+  const secrets = new Map(secretsIn(original).map((secret) => [tokenOf(secret, digestKey), secret]));
+  return replaceSecrets(json, (text) => secrets.get(text) ?? text) as Json;
+}
+
+const tokenOf = (secret: string, digestKey: string): string =>
+  `(secret ${digestOf(digestKey, 'the id of the key').slice(0, 4)}-${digestOf(digestKey, secret).slice(0, 16)})`;
 
 const digestOf = (digestKey: string, text: string): string =>
   createHmac('sha256', digestKey).update(text).digest('hex');

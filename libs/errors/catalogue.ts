@@ -66,6 +66,9 @@ export const catalogue = {
     'the plan is blocked, so nothing was applied',
     'Do what the plan says you can do, or apply it all the same with --allow-blocked.',
   ),
+  CONSOLE_UNKNOWN_USER: entry(false, 'the console does not know who asks', 'Sign in with a token.'),
+  CONSOLE_UNREACHABLE: entry(true, 'the console does not answer', 'The page goes on trying.'),
+  CONSOLE_REFUSED: entry(false, 'the console does not allow this', 'docs/console.md says who may do what.'),
   PLAN_OUTDATED: entry(
     false,
     'something else would be done now than was shown, so the edit was not applied',

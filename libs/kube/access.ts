@@ -30,15 +30,16 @@ const keepAlive = {
 /**
  * Reads the kubeconfig given, or else what kubectl would: `KUBECONFIG`, `~/.kube/config`, the pod's own service
  * account. Throws CONFIG_INVALID where there is nothing usable. Connections are kept and shared: the client
- * library itself would open a new one for every request.
+ * library itself would open a new one for every request. With a `token`, that takes the place of the credentials.
  */
-export function openAccess(given: KubeconfigSource = {}): AccessSource {
+export function openAccess(given: KubeconfigSource = {}, token?: string): AccessSource {
   let credentials = findCredentials(given);
   let connections: Connections | undefined;
   let pending: Promise<Access> | undefined;
 
   async function renew(): Promise<Access> {
-    const given = await credentials();
+    const own = await credentials();
+    const given = token === undefined ? own : asBearer(own, token);
     const { dispatcher, material } = connectionsFor(given, connections);
     if (connections !== undefined && connections.dispatcher !== dispatcher) {
       // Requests under way on the old connections end by themselves, so nobody waits for this or minds its end.
@@ -63,6 +64,14 @@ export function openAccess(given: KubeconfigSource = {}): AccessSource {
       await connections?.dispatcher.destroy();
     },
   };
+}
+
+/** Without our certificate, which an API server would take before any token. */
+function asBearer(
+  { tls: { cert: _cert, key: _key, ...tls }, ...way }: Credentials,
+  token: string,
+): Credentials {
+  return { ...way, tls, headers: { Authorization: `Bearer ${token}` } };
 }
 
 function findCredentials(given: KubeconfigSource): CredentialsSource {

@@ -38,6 +38,17 @@ export interface WatchableKube extends Kube {
   ): Promise<Readable>;
   /** Whether the API takes our credentials right now; throws KUBE_UNREACHABLE where it does not answer. */
   answers(signal?: AbortSignal): Promise<boolean>;
+  /** Whether the API gives our credentials that right, as `kubectl auth can-i` asks. Throws as the other verbs do. */
+  may(right: Right): Promise<boolean>;
+}
+
+/** A verb on a kind of resource, in all namespaces or in one, and on all of its objects or on one. */
+export interface Right {
+  verb: string;
+  group: string;
+  resource: string;
+  namespace?: string;
+  name?: string;
 }
 
 export interface ConnectOptions {
@@ -46,6 +57,8 @@ export interface ConnectOptions {
   kubeconfigPath?: string | undefined;
   /** The text of a kubeconfig in place of a file. */
   kubeconfig?: string;
+  /** The API is asked as who has this bearer token, and with nothing of who we are. */
+  token?: string | undefined;
   /** Lists and watches go no further than these namespaces; all namespaces without them. */
   namespaces?: readonly string[] | undefined;
   /** How long one request may take, in milliseconds. */
@@ -82,7 +95,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
     rateLimit,
     fieldManager = ourName,
   } = options;
-  const access = openAccess({ path: kubeconfigPath, text: kubeconfig });
+  const access = openAccess({ path: kubeconfigPath, text: kubeconfig }, options.token);
   const turn = rateLimit && createRateLimit(rateLimit);
   const requests = openRequests(access, { userAgent: ourName, timeoutMs, turn });
   const trying = options.dryRun ? { dryRun: 'All' } : {};
@@ -171,6 +184,17 @@ export function connectKube(options: ConnectOptions): WatchableKube {
       return isAbsent(reply, name) ? undefined : readObject(type, reply);
     },
     list,
+    async may(resourceAttributes) {
+      const apiVersion = 'authorization.k8s.io/v1';
+      const body = { apiVersion, kind: 'SelfSubjectAccessReview', spec: { resourceAttributes } };
+      const reply = await requests.ask({
+        method: 'POST',
+        path: `/apis/${apiVersion}/selfsubjectaccessreviews`,
+        body,
+      });
+      if (reply.status >= 300) throw failureOf(reply);
+      return (reply.body as { status?: { allowed?: unknown } } | null)?.status?.allowed === true;
+    },
     async create(type, created, signal) {
       const { namespace } = created.metadata;
       const body = await sent(type, created, signal);

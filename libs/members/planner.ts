@@ -21,4 +21,8 @@ export const plannerFor = <Spec, Said>(
         return role === undefined ? [] : [[name, role]];
       }),
     ),
+  ties: ({ members }) =>
+    Object.fromEntries(
+      Object.entries(members).map(([name, said]) => [name, rules.tie?.(said, name, members) ?? {}]),
+    ),
 });

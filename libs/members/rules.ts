@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { ResourceDefinition } from '../engine/contract.ts';
+import type { ResourceDefinition, Tie } from '../engine/contract.ts';
 import type { Database, User } from './access.ts';
 import type { ClusterBackup } from './backup/spec.ts';
 import type { ExternalAccess } from './external-access.ts';
@@ -40,6 +40,8 @@ export interface Rules<Spec = any, Said = any, Start = any> {
   needed?(members: number): number;
   /** What a member is in the database's own word, e.g. "leader". */
   role?(said: Said): string | undefined;
+  /** How the member of that name stands to the others, by what it and all of them have said. */
+  tie?(said: Said, name: string, all: Record<string, Said>): Tie;
   /** Whether a running member can take this text of `config` for the one before. Else its pod is made again, in order. */
   takes?(text: string, before: string): boolean;
   /** How the process of a member is started. */

@@ -8,6 +8,7 @@ import { addPlan } from './commands/plan.ts';
 import { addRecover } from './commands/recover.ts';
 import { addReplay } from './commands/replay.ts';
 import { addStatus } from './commands/status.ts';
+import { addUi } from './commands/ui.ts';
 import { addUp } from './commands/up.ts';
 import { addWhy } from './commands/why.ts';
 
@@ -25,6 +26,7 @@ export async function runProgram(argv: string[]): Promise<number> {
     .exitOverride();
   addUp(program);
   addStatus(program);
+  addUi(program);
   addEvents(program);
   addWhy(program);
   addPlan(program);

@@ -1,6 +1,11 @@
 import { dirname, join, relative } from 'node:path';
 import type { SourceFile } from './sources.ts';
 
+/** The console shows what the command line tells, with the same code. */
+const toldByBoth = ['story', 'foresee', 'follow', 'records', 'show'].map(
+  (folder) => `services/cli/${folder}`,
+);
+
 /**
  * Imports point one way, and each library of others has one place. What a folder may import is written here;
  * everything else is a finding.
@@ -42,7 +47,12 @@ const mayImport: Record<string, string[]> = {
   'services/worker': ['libs'],
   'services/observer': ['libs'],
   'services/backup': ['libs'],
+  'services/cli/commands/ui.ts': ['libs', 'services/cli', 'services/console/server'],
   'services/cli': ['libs'],
+  // What runs in a browser knows nothing of the server but the types of its answers, which are in the model.
+  'services/console/page': ['libs', 'services/console/model', ...toldByBoth],
+  'services/console/model': ['libs', ...toldByBoth],
+  'services/console': ['libs', 'services/cli/cache.ts', ...toldByBoth],
   deploy: ['libs', 'services/cli/toolchain', 'services/watcher/settings.ts', 'services/worker/settings.ts'],
   test: ['libs', 'services', 'deploy'],
 };
@@ -64,6 +74,8 @@ const keptBehind: Record<string, string[]> = {
   '@aws-sdk/': ['libs/store'],
   '@azure/': ['libs/store', 'test'],
   'google-auth-library': ['libs/store'],
+  react: ['services/console/page'],
+  esbuild: ['services/console/server/build.ts'],
   '@opentelemetry/': ['libs/service/trace-export.ts'],
 };
 
@@ -86,7 +98,7 @@ function placeOf(path: string): string | undefined {
 }
 
 function ownFinding(path: string, target: string): string | undefined {
-  if (!/\.(ts|json)$/.test(target)) return `imports ${target} without its extension`;
+  if (!/\.(tsx?|json|css)$/.test(target)) return `imports ${target} without its extension`;
   const place = placeOf(path);
   const imported = relative('.', join(dirname(path), target));
   if (place === undefined) return 'lies in no place that test/checks/imports.ts knows';

@@ -3,6 +3,7 @@ import type { MemberFact } from './facts.ts';
 import { clientPort, nameFromPeerUrls, peerPort } from './names.ts';
 import { type EtcdSpec, etcdResource, mostMembers } from './resource.ts';
 import { process, type Start } from './start.ts';
+import { tie } from './tie.ts';
 
 /** What has to be known of etcd to make its members. */
 export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
@@ -19,6 +20,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   template,
   listed: ({ members }) =>
     members.ok ? members.value.map(({ peerUrls }) => nameFromPeerUrls(peerUrls)) : undefined,
+  tie,
   role({ status }) {
     if (!status.ok) return undefined;
     const { isLearner, leaderId, memberId } = status.value;

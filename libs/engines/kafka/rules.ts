@@ -8,6 +8,7 @@ import { beginWith, dataFolder, externalPort, ports, tlsFolder, tlsPorts } from 
 import { type KafkaSpec, kafkaResource, mostMembers } from './resource.ts';
 import type { KafkaSaid } from './said.ts';
 import { configText } from './settings.ts';
+import { tie } from './tie.ts';
 import { listeningWith, portsOf } from './tls.ts';
 import { app } from './users.ts';
 import { usersOption, usersPort } from './users-listener.ts';
@@ -27,6 +28,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaSaid, Start> = {
   takes: (text, before) => withoutVoters(text) === withoutVoters(before),
   serves: (said) => said.ok,
   needed: majorityOf,
+  tie,
   role: (said) => (said.ok ? said.value.role : undefined),
 };
 

@@ -8,6 +8,7 @@ import { clientPort, setName } from './ports.ts';
 import { type MongodbSpec, mongodbResource, mostMembers } from './resource.ts';
 import type { MongodbSaid } from './said.ts';
 import { configText, withSetting } from './settings.ts';
+import { tie } from './tie.ts';
 import { canTurn, modeIn } from './tls.ts';
 
 /** What has to be known of MongoDB to make its members. */
@@ -20,6 +21,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbSaid> = {
   listed: (said) => (said.ok && said.value.set ? [...said.value.set.voters, ...said.value.set.others] : []),
   serves: (said) => said.ok && said.value.isCurrent,
   needed: majorityOf,
+  tie,
   role: (said) => (said.ok ? said.value.state : undefined),
   // It reads all others at its start.
   takes: (text, before) => canTurn(modeIn(before), modeIn(text)) && withoutMode(text) === withoutMode(before),

@@ -5,6 +5,7 @@ import { majorityOf } from '../../members/serving.ts';
 import { begin, clientFile, clientPort, dataFolder, restore, tlsFolder } from './begin.ts';
 import { type MysqlSpec, mostMembers, mysqlResource } from './resource.ts';
 import { hasMajority, isServing, type MysqlSaid } from './said.ts';
+import { tie } from './tie.ts';
 
 /** What clients look for: the label of the members, and the ends of their services' names. */
 export const roles = { primary: 'primary', replica: 'replica' };
@@ -21,6 +22,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
     said.ok && hasMajority(said.value) ? said.value.group.map(({ name }) => name) : undefined,
   serves: (said) => said.ok && isServing(said.value),
   needed: majorityOf,
+  tie,
   role: (said) =>
     said.ok && isServing(said.value) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined,
   // Beside the password there is nothing in it.

@@ -4,6 +4,7 @@ import type { Rules } from '../../members/rules.ts';
 import { majorityOf } from '../../members/serving.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { type NatsSpec, natsResource } from './resource.ts';
+import { tie } from './tie.ts';
 
 export const ports = { client: 4222, cluster: 6222, monitor: 8222 };
 
@@ -72,5 +73,6 @@ export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
   listed: (said) => (said.ok ? (said.value.peers ?? []).map(({ name }) => name) : []),
   serves: (said) => said.ok && said.value.isCurrent,
   needed: majorityOf,
+  tie,
   role: (said) => (said.ok ? (said.value.peers ? 'leader' : 'follower') : undefined),
 };

@@ -16,6 +16,7 @@ import {
 import { mostMembers, type PostgresSpec, postgresResource } from './resource.ts';
 import type { PostgresSaid } from './said.ts';
 import { configText } from './settings.ts';
+import { tie } from './tie.ts';
 import { unpack } from './unpack.ts';
 import { upgradeName } from './upgrade.ts';
 
@@ -40,6 +41,7 @@ export const postgresRules: Rules<PostgresSpec, PostgresSaid, Start> = {
   mostMembers,
   template,
   serves: (said) => isMember(said) && (said.value.isPrimary || said.value.isLinked),
+  tie,
   role: (said) => (isMember(said) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined),
   // Each server says itself what it takes with its next start only.
   takes: () => true,

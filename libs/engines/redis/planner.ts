@@ -1,25 +1,42 @@
-import type { Margin } from '../../engine/contract.ts';
+import type { Margin, Tie } from '../../engine/contract.ts';
 import { plannerFor } from '../../members/planner.ts';
 import { owned } from '../../members/world.ts';
 import { groupOf } from './primary/group.ts';
 import { plan as planPrimary } from './primary/runbook.ts';
-import { ringOf } from './ring.ts';
+import { ringOf, type Shard } from './ring.ts';
 import { redisRules } from './rules.ts';
 import { plan as planCluster } from './runbook.ts';
 import type { RedisFacts } from './said.ts';
 import { hasOnePrimary } from './situations/kind.ts';
 
-/** How many more may be lost of the shard that has the fewest to spare: one of each must have its keys. Pure. */
-function margin(facts: RedisFacts): Margin | undefined {
+function shardsOf(facts: RedisFacts): Shard[] {
   const { namespace, name, resource } = facts;
-  if (!resource) return undefined;
+  if (!resource) return [];
   const { uid } = resource;
   const seen = {
     ...{ facts, cluster: { namespace, name, uid } },
     ...{ pods: owned(facts.pods, uid), claims: owned(facts.claims, uid) },
   };
-  const { shards } = hasOnePrimary(undefined, facts) ? groupOf(seen).ring : ringOf(seen);
-  const margins = shards.map(({ primary, replicas }): Margin => {
+  return (hasOnePrimary(undefined, facts) ? groupOf(seen).ring : ringOf(seen)).shards;
+}
+
+/** Each shard is a group, in which replicas follow the primary. Pure. */
+function ties(facts: RedisFacts): Record<string, Tie> {
+  const shards = shardsOf(facts);
+  const tied = shards.flatMap(({ primary, replicas }, index): [string, Tie][] => {
+    const group = shards.length > 1 ? `shard ${index + 1}` : undefined;
+    const following = replicas.map(({ name, said }): [string, Tie] => [
+      name,
+      { group, follows: primary.name, lag: said?.isLinked === false ? 'cut off' : undefined },
+    ]);
+    return [[primary.name, { group }], ...following];
+  });
+  return Object.fromEntries(tied);
+}
+
+/** How many more may be lost of the shard that has the fewest to spare: one of each must have its keys. Pure. */
+function margin(facts: RedisFacts): Margin | undefined {
+  const margins = shardsOf(facts).map(({ primary, replicas }): Margin => {
     const nodes = [primary, ...replicas];
     const serving = nodes.filter(({ said, of }) => said !== undefined && (of === null || said.isLinked));
     const away = nodes.filter((node) => !serving.includes(node)).map((node) => node.name);
@@ -32,4 +49,4 @@ function margin(facts: RedisFacts): Margin | undefined {
 const plan: typeof planCluster = (spec, facts, nowMs) =>
   (hasOnePrimary(spec, facts) ? planPrimary : planCluster)(spec, facts, nowMs);
 
-export const planner = { ...plannerFor(redisRules, 3, plan), margin };
+export const planner = { ...plannerFor(redisRules, 3, plan), margin, ties };

@@ -9,6 +9,7 @@ import { idOf, voterLine } from './ids.ts';
 import { mostMembers, type ZookeeperSpec, zookeeperResource } from './resource.ts';
 import type { ZookeeperSaid } from './said.ts';
 import { configText } from './settings.ts';
+import { tie } from './tie.ts';
 import { listeningWith } from './tls.ts';
 
 /** The numbers of the members that vote when it begins: its own among them where it begins with a vote. */
@@ -26,6 +27,7 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperSaid, Start> = {
   listed: (said) => (said.ok ? said.value.voters : undefined),
   serves: (said) => said.ok,
   needed: majorityOf,
+  tie,
   role: (said) => (said.ok ? said.value.role : undefined),
 };
 

@@ -7,6 +7,7 @@ import { formatKey } from '../../../libs/kube/key.ts';
 import { findPlace } from '../follow/place.ts';
 import { type End, showProgress } from '../follow/progress.ts';
 import { applyAsForeseen } from '../foresee/as-foreseen.ts';
+import { fieldManager } from '../foresee/edit.ts';
 import { type Foreseen, foreseeEdit, type Looking } from '../foresee/foresee.ts';
 import { type Manifest, readManifests } from '../foresee/manifest.ts';
 import { namespaceFrom } from '../records/arguments.ts';
@@ -40,9 +41,6 @@ Examples:
   ${exampleCluster.edited} | quorate apply --yes -f -`;
 
 const exitCodes = { refused: 1, blocked: 3 };
-
-/** The name that `kubectl apply` writes under, so that it and this command can go on from each other. */
-const fieldManager = 'kubectl-client-side-apply';
 
 export function addApply(program: Command): void {
   program
@@ -92,7 +90,7 @@ async function apply(options: ApplyOptions, command: Command): Promise<void> {
     }
     const since = new Date();
     for (const { manifest, shown } of edits) {
-      await applyAsForeseen(kube, looking, manifest, shown);
+      await applyAsForeseen(kube, () => foreseeEdit(looking, manifest), manifest, shown);
       screen.line(`Applied ${shown.key}`);
     }
     const end = await follow({ kube, natsUrl, since, screen }, manifests);

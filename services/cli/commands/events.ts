@@ -5,9 +5,10 @@ import { exampleCluster } from '../../../libs/engines/names.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
 import { kubeFrom, parseSince } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
+import { idOf, keyOf } from '../records/entry.ts';
 import { exportRecords } from '../records/export.ts';
 import { readRecording } from '../records/file.ts';
-import { keyOf, recordedKey } from '../records/keys.ts';
+import { recordedKey } from '../records/keys.ts';
 import { followRecords, readRecords } from '../records/live.ts';
 import { storyTo } from '../story/show.ts';
 import { inOrder } from '../story/story.ts';
@@ -17,6 +18,7 @@ interface EventsOptions {
   since?: Date;
   follow?: true;
   json?: true;
+  verbose?: true;
   export?: string;
   from?: string;
   kube?: string;
@@ -24,6 +26,8 @@ interface EventsOptions {
 }
 
 const help = `
+Each line is one fact. With -v it tells all that changed, and what each pass saw.
+
 Every line of --json is an object with "type" and "time": "change" (of an object in
 Kubernetes) or "pass" (what one pass saw, decided and did). docs/debugging.md describes
 their fields.
@@ -57,6 +61,7 @@ export function addEvents(program: Command): void {
       parseSince(text, Date.now()),
     )
     .addOption(new Option('-f, --follow', 'go on telling').conflicts(['from', 'export']))
+    .option('-v, --verbose', 'tell every change, and of every pass what woke it and what it saw')
     .option('--json', 'print a line of JSON for every entry')
     .addOption(
       new Option('--export <file>', 'write the records to a file instead; - is standard output').conflicts([
@@ -80,6 +85,8 @@ async function events(text: string | undefined, options: EventsOptions, command:
   await fromBus(key, options);
 }
 
+const formOf = ({ json, verbose }: EventsOptions) => (json ? 'json' : verbose ? 'details' : 'facts');
+
 async function fromFile(
   path: string,
   wanted: ClusterKey | undefined,
@@ -93,7 +100,7 @@ async function fromFile(
     return command.error(`error: name one of the clusters of ${path}: ${header.keys.join(', ')}`);
   const since = options.since ?? (header.since === null ? undefined : new Date(header.since));
   const kept = header.keptSince === null ? undefined : new Date(header.keptSince);
-  const story = storyTo(process.stdout, { key, json: options.json === true, since, kept });
+  const story = storyTo(process.stdout, { key, form: formOf(options), since, kept });
   story.tell(entries.filter((entry) => keyOf(entry) === key));
   story.end();
 }
@@ -112,7 +119,7 @@ async function fromBus(key: ClusterKey, options: EventsOptions): Promise<void> {
     const records = await readRecords(bus, wanted);
     if (options.export !== undefined)
       return exportRecords(options.export, { kube, key, since, kept, until: begunAt }, records);
-    const story = storyTo(process.stdout, { key: formatKey(key), json: options.json === true, since, kept });
+    const story = storyTo(process.stdout, { key: formatKey(key), form: formOf(options), since, kept });
     story.tell(records);
     // What was stored while the others were read comes a second time.
     const known = new Set(records.map(idOf));
@@ -122,9 +129,6 @@ async function fromBus(key: ClusterKey, options: EventsOptions): Promise<void> {
     story.end();
   });
 }
-
-const idOf = (entry: RecordingEntry): string =>
-  'decision' in entry ? entry.decision.id : entry.event.event.id;
 
 /** Tells what comes, a second late, so that what belongs together can be told in order. */
 async function follow(

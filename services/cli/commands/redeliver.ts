@@ -4,8 +4,8 @@ import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
 import { kubeFrom } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
+import { keyOf } from '../records/entry.ts';
 import { readRecording } from '../records/file.ts';
-import { keyOf } from '../records/keys.ts';
 import { readRecords } from '../records/live.ts';
 import { redeliver } from '../replay/redeliver.ts';
 

@@ -11,25 +11,29 @@ const managedPods = { [labels.managedBy]: labels.managedByValue };
 
 /** Keeps the state as the API says, calling `changed` after every change, until the signal is aborted. */
 export async function followClusters(
-  options: { kube: WatchableKube; engines: readonly Engine[]; log: Log; signal: AbortSignal },
+  options: {
+    kube: WatchableKube;
+    engines: readonly Engine[];
+    namespace?: string;
+    log: Log;
+    signal: AbortSignal;
+  },
   state: ClusterState,
   changed: () => void,
 ): Promise<void> {
-  const { kube, engines, log, signal } = options;
+  const { engines, ...watched } = options;
   const resources = engines.map(async (engine) => {
     const type = typeOf(engine);
-    for await (const change of watchObjects({ kube, type, log, signal })) {
+    for await (const change of watchObjects({ ...watched, type })) {
       state.resource(engine, change);
       changed();
     }
   });
   const pods = async () => {
     for await (const change of watchObjects({
-      kube,
+      ...watched,
       type: resourceTypes.pod,
       labels: managedPods,
-      log,
-      signal,
     })) {
       state.pod(change);
       changed();
@@ -43,15 +47,17 @@ export async function readClusters(
   kube: WatchableKube,
   engines: readonly Engine[],
   state: ClusterState,
+  namespace?: string,
 ): Promise<void> {
+  const within = namespace === undefined ? {} : { namespace };
   const resources = engines.map(async (engine) => {
     try {
-      state.resource(engine, { type: 'listed', items: (await kube.list(typeOf(engine))).items });
+      state.resource(engine, { type: 'listed', items: (await kube.list(typeOf(engine), within)).items });
     } catch (error) {
       if (!isNotServed(error)) throw error;
     }
   });
-  const pods = kube.list(resourceTypes.pod, { labels: managedPods });
+  const pods = kube.list(resourceTypes.pod, { ...within, labels: managedPods });
   await Promise.all([...resources, pods]);
   state.pod({ type: 'listed', items: (await pods).items });
 }

@@ -1,7 +1,8 @@
 import type { Engine } from '../../../libs/engine/contract.ts';
+import type { Planner } from '../../../libs/engine/decide.ts';
 import type { Decision } from '../../../libs/engine/decision.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
-import type { KubeObject } from '../../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { Change } from '../../../libs/kube/watch.ts';
 import { type ClusterView, viewCluster } from '../show/cluster.ts';
 
@@ -10,14 +11,38 @@ export interface ClusterState {
   resource(engine: Engine, change: Change): void;
   pod(change: Change): void;
   decision(decision: Decision): void;
+  clusters(): KnownCluster[];
   /** Sorted by key. */
   views(): ClusterView[];
+}
+
+/** All that is known of one cluster at one moment. */
+export interface KnownCluster {
+  engine: string;
+  resource: KubeObject;
+  pods: KubeObject[];
+  /** The record of its last pass. */
+  decision: Decision | undefined;
 }
 
 export function createClusterState(engines: readonly Engine[]): ClusterState {
   const resources = new Map(engines.map((engine) => [engine.name, new Map<string, KubeObject>()]));
   const pods = new Map<string, KubeObject>();
   const last = new Map<string, { decision: Decision; roles: Record<string, string> }>();
+  const clusters = (): KnownCluster[] => {
+    const podsOf = Map.groupBy(pods.values(), ({ metadata: { namespace = 'default', labels: has = {} } }) =>
+      formatKey({ engine: has[labels.engine] ?? '', namespace, name: has[labels.cluster] ?? '' }),
+    );
+    return [...resources].flatMap(([engine, objects]) =>
+      [...objects.values()].map((resource) => {
+        const key = keyOf(engine, resource);
+        const { decision } = last.get(key) ?? {};
+        // A cluster of an earlier resource of that name is another one.
+        const own = decision?.resource?.uid === resource.metadata.uid ? decision : undefined;
+        return { engine, resource, pods: podsOf.get(key) ?? [], decision: own };
+      }),
+    );
+  };
   return {
     resource(engine, change) {
       const objects = resources.get(engine.name);
@@ -32,20 +57,18 @@ export function createClusterState(engines: readonly Engine[]): ClusterState {
       if (engine === undefined || (known && known.decision.time > decision.time)) return;
       last.set(decision.key, { decision, roles: rolesOf(engine, decision) });
     },
+    clusters,
     views() {
-      const views = [...resources].flatMap(([engine, objects]) =>
-        [...objects.values()].map((resource) => {
-          const { name, namespace = 'default', uid } = resource.metadata;
-          const record = last.get(formatKey({ engine, namespace, name }));
-          // A cluster of an earlier resource of that name is another one.
-          const own = record?.decision.resource?.uid === uid ? record : undefined;
-          return viewCluster(engine, resource, [...pods.values()], own);
-        }),
+      const views = clusters().map(({ engine, resource, pods, decision }) =>
+        viewCluster(engine, resource, pods, decision && last.get(decision.key)),
       );
       return views.sort((a, b) => (a.key < b.key ? -1 : 1));
     },
   };
 }
+
+const keyOf = (engine: string, { metadata: { namespace = 'default', name } }: KubeObject): string =>
+  formatKey({ engine, namespace, name });
 
 function follow(objects: Map<string, KubeObject>, change: Change): void {
   const nameOf = ({ metadata }: KubeObject) => `${metadata.namespace ?? ''}/${metadata.name}`;
@@ -57,8 +80,12 @@ function follow(objects: Map<string, KubeObject>, change: Change): void {
   else objects.set(nameOf(change.object), change.object);
 }
 
-/** The roles that the members had in a pass; none where its facts are of a version this engine does not know. */
-function rolesOf(engine: Engine, decision: Decision): Record<string, string> {
-  if (engine.roles === undefined || decision.engine.version !== engine.version || !decision.facts) return {};
-  return engine.roles(decision.facts);
+/** The facts of a pass; `undefined` where it has none, or they are of a version that this engine does not know. */
+export const factsOf = ({ version }: Planner, { engine, facts }: Decision): unknown =>
+  (engine.version === version && facts) || undefined;
+
+/** The roles that the members had in a pass. */
+export function rolesOf(engine: Planner, decision: Decision): Record<string, string> {
+  const facts = factsOf(engine, decision);
+  return (facts !== undefined && engine.roles?.(facts)) || {};
 }

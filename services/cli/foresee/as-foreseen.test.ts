@@ -31,7 +31,7 @@ async function shownEdit() {
   return {
     ...{ found, node },
     written: () => kube.writes.slice(before),
-    apply: () => applyAsForeseen(kube, looking, manifest, shown),
+    apply: () => applyAsForeseen(kube, () => foreseeEdit(looking, manifest), manifest, shown),
     /** Something is written to the resource, e.g. its status. */
     touch: () => kube.patchStatus(type, key.namespace, key.name, { status: { phase: 'Running' } }),
     present: () => kube.get(type, key.namespace, key.name),

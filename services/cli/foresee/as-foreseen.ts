@@ -5,7 +5,7 @@ import type { Kube } from '../../../libs/kube/kube.ts';
 import { forecastLines } from '../show/forecast.ts';
 import { plain } from '../show/paint.ts';
 import { writeEdit } from './edit.ts';
-import { type Foreseen, foreseeEdit, type Looking } from './foresee.ts';
+import type { Foreseen } from './foresee.ts';
 import type { Manifest } from './manifest.ts';
 
 /** A status that is written in between changes no plan; after so many in a row something else is going on. */
@@ -14,7 +14,7 @@ const mostTries = 5;
 /** Writes an edit, where it would still do the very same that was shown. Throws PLAN_OUTDATED. */
 export async function applyAsForeseen(
   kube: Kube,
-  looking: Looking,
+  foresee: () => Promise<Foreseen>,
   manifest: Manifest,
   shown: Foreseen,
 ): Promise<void> {
@@ -22,7 +22,7 @@ export async function applyAsForeseen(
   for (let tries = 0; tries < mostTries; tries++) {
     // Read before the cluster is looked at, so that the write fails where anything of it has changed since.
     const present = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
-    const foreseen = await foreseeEdit(looking, manifest);
+    const foreseen = await foresee();
     if (!isDeepStrictEqual(forecastLines(foreseen, plain), forecastLines(shown, plain))) break;
     try {
       await writeEdit(kube, manifest, present);

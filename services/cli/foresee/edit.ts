@@ -58,13 +58,16 @@ export async function writeEdit(
   return kube.patch(type, namespace, name, { ...patch, metadata: { ...metadata, uid, resourceVersion } });
 }
 
+/** The name that `kubectl apply` writes under, so that it and we can go on from each other. */
+export const fieldManager = 'kubectl-client-side-apply';
+
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** What the API sets by itself; a file that was read from it has that, too, as it was then. */
 const setByApi = new Set(['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields']);
 
 /** Without the notes of Quorate, which may be old in such a file: e.g. of which members' numbers are spent. */
-const ownOf = ({ metadata }: Partial<KubeObject>): Record<string, string> =>
+export const ownOf = ({ metadata }: Partial<KubeObject>): Record<string, string> =>
   Object.fromEntries(
     Object.entries(metadata?.annotations ?? {}).filter(([name]) => !name.startsWith('quorate.io/')),
   );

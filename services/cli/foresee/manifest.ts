@@ -22,7 +22,16 @@ export async function readManifests(
   namespace: string,
   engines: readonly Engine[],
 ): Promise<{ manifests: Manifest[]; others: string[] }> {
-  const written = await readText(file);
+  return parseManifests(await readText(file), file, namespace, engines);
+}
+
+/** The same of a text; `file` names it in errors. */
+export function parseManifests(
+  written: string,
+  file: string,
+  namespace: string,
+  engines: readonly Engine[],
+): { manifests: Manifest[]; others: string[] } {
   const documents = parseAllDocuments(written);
   const [problem] = documents.flatMap((document) => document.errors);
   if (problem) throw new QuorateError('MANIFEST_INVALID', `${file}: ${problem.message}`);

@@ -1,5 +1,3 @@
-import { parseEventSubject } from '../../../libs/bus/subjects.ts';
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { engines } from '../../../libs/engines/index.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { type ClusterKey, formatKey, parseKey } from '../../../libs/kube/key.ts';
@@ -7,17 +5,6 @@ import { kubeFrom, namespaceFrom } from './arguments.ts';
 import { withBus } from './connection.ts';
 import { readRecording } from './file.ts';
 import { isRecorded } from './live.ts';
-
-/** The cluster that an entry is about: `<engine>/<namespace>/<name>`. */
-export function keyOf(entry: RecordingEntry): string | undefined {
-  return 'decision' in entry ? entry.decision.key : keyOfSubject(entry.event.subject);
-}
-
-/** The same from the subject of an event. */
-export function keyOfSubject(subject: string): string | undefined {
-  const parts = parseEventSubject(subject);
-  return parts && formatKey({ engine: parts.engine, namespace: parts.namespace, name: parts.cluster });
-}
 
 /**
  * The clusters that a person may mean by what they typed: `<engine>/<namespace>/<name>`; `<engine>/<name>` in the namespace

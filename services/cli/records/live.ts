@@ -27,6 +27,12 @@ export async function readRecords(bus: Bus, wanted: RecordsWanted): Promise<Reco
   return (await Promise.all(read)).flat();
 }
 
+/** The same one by one, for who passes them on and need not hold them all. */
+export async function* eachRecord(bus: Bus, wanted: RecordsWanted): AsyncGenerator<RecordingEntry> {
+  for (const source of sourcesOf(wanted))
+    for await (const message of bus.read({ ...source, signal: wanted.signal })) yield* entryOf(message);
+}
+
 /** Whether the bus keeps anything of it. */
 export async function isRecorded(bus: Bus, wanted: RecordsWanted): Promise<boolean> {
   for (const source of sourcesOf(wanted)) {

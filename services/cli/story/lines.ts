@@ -22,7 +22,7 @@ export function dayLine(before: string | undefined, time: string, paint: Paint):
   return before?.slice(0, 10) === day ? [] : [paint('dim', `${day} (times in UTC)`)];
 }
 
-const clock = (time: string): string => time.slice(11, 23);
+export const clock = (time: string): string => time.slice(11, 23);
 
 /** An id as it is shown: what makes it unique here is in its first letters. */
 export const shortId = (id: string): string => id.slice(0, 8);

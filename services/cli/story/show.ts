@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { paintFor } from '../show/paint.ts';
 import { openScreen } from '../show/screen.ts';
+import { factLines } from './facts.ts';
 import { dayLine, entryLines, hangingIndent, sameLines } from './lines.ts';
 import { createTeller, inOrder, type Pass, type StoryEntry } from './story.ts';
 
@@ -14,9 +15,14 @@ export interface StoryShown {
 /** Shows the story of one cluster on a stream: text for a terminal or a pipe, or a line of JSON for every entry. */
 export function storyTo(
   stream: NodeJS.WriteStream,
-  options: { key: string; json: boolean; since: Date | undefined; kept: Date | undefined },
+  options: {
+    key: string;
+    form: 'facts' | 'details' | 'json';
+    since: Date | undefined;
+    kept: Date | undefined;
+  },
 ): StoryShown {
-  const { key, json, since, kept } = options;
+  const { key, form, since, kept } = options;
   const screen = openScreen(stream);
   const paint = paintFor(stream);
   const storyOf = createTeller();
@@ -30,9 +36,9 @@ export function storyTo(
   const show = (entry: StoryEntry) => {
     if (since !== undefined && Date.parse(entry.time) < since.getTime()) return;
     count++;
-    if (json) return screen.line(JSON.stringify(entry));
-    if (entry.type === 'pass' && entry.same) return void same.push(entry);
-    const lines = entryLines(entry, paint);
+    if (form === 'json') return screen.line(JSON.stringify(entry));
+    if (form === 'details' && entry.type === 'pass' && entry.same) return void same.push(entry);
+    const lines = (form === 'details' ? entryLines : factLines)(entry, paint);
     if (lines.length === 0) return;
     tellSame();
     print(lines, entry.time);

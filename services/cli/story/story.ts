@@ -120,7 +120,13 @@ function passOf(
 }
 
 /** In the order in which things happened: a pass begins after the events that woke it, whatever the clocks say. */
-export function inOrder(records: readonly RecordingEntry[]): RecordingEntry[] {
+export const inOrder = (records: readonly RecordingEntry[]): RecordingEntry[] =>
+  timedInOrder(records).map(({ record }) => record);
+
+/** The same, each with the time that gives it its place, in milliseconds since 1970. */
+export function timedInOrder(
+  records: readonly RecordingEntry[],
+): { record: RecordingEntry; timeMs: number }[] {
   const eventTimes = new Map(
     records.flatMap((record) =>
       'event' in record ? [[record.event.event.id, Date.parse(record.event.event.time)] as const] : [],
@@ -132,5 +138,5 @@ export function inOrder(records: readonly RecordingEntry[]): RecordingEntry[] {
     const timeMs = Math.max(Date.parse(time), ...wokenBy.map((id) => eventTimes.get(id) ?? 0));
     return { record, timeMs, rank: 1 };
   });
-  return timed.sort((a, b) => a.timeMs - b.timeMs || a.rank - b.rank).map(({ record }) => record);
+  return timed.sort((a, b) => a.timeMs - b.timeMs || a.rank - b.rank);
 }

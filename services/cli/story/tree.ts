@@ -9,8 +9,10 @@ import { fold, phrases } from './words.ts';
 /** Of a longer chain of passes only the ends are shown. */
 const mostPasses = 6;
 
-interface Branch {
+export interface Branch {
   text: string;
+  /** Where it is a link of the chain, and not a word about one: the pass or the change that it tells of. */
+  link?: { decision: string } | { object: string; time: string };
   children: Branch[];
 }
 
@@ -21,7 +23,7 @@ export function answerLines(answer: Answer, paint: Paint): string[] {
   ]);
 }
 
-function partBranch({ what, time, uid, causes }: AnswerPart, paint: Paint): Branch {
+export function partBranch({ what, time, uid, causes }: AnswerPart, paint: Paint): Branch {
   const told = uid === undefined ? '' : paint('dim', `  (uid ${uid})`);
   return {
     text: `${paint('bold', what)} at ${moment(time)}${told}`,
@@ -45,6 +47,7 @@ function branches(cause: Cause, paint: Paint): Branch[] {
     return [
       {
         text: `${object} ${paint(changeColour[change], what)} at ${moment(time)}${told.join('')}`,
+        link: { object, time },
         children: [],
       },
     ];
@@ -59,6 +62,7 @@ function passBranch(cause: PassCause, paint: Paint): Branch {
     skipped === 0 ? '' : paint('dim', `, ${skipped} ${skipped === 1 ? 'pass' : 'passes'} later`);
   return {
     text: `${paint('bold', `pass ${shortId(decision)}`)} at ${moment(time)}${between}`,
+    link: { decision },
     children: [
       ...fold(steps.map(({ step, why }) => `did ${paint('green', step)}: ${why}`)).map(leaf),
       leaf(`because ${paint('yellow', reason)}: ${message}`),
@@ -93,7 +97,7 @@ function after(cause: Cause, paint: Paint): Branch[] {
   const { woke, meanwhile } = cause.type === 'change' ? cause : {};
   const outside = meanwhile ? 'meanwhile ' : woke ? 'woken by: ' : 'since ';
   const word = { pass: 'after ', change: outside, unknown: '' }[cause.type];
-  return branches(cause, paint).map(({ text, children }) => ({ text: `${word}${text}`, children }));
+  return branches(cause, paint).map((branch) => ({ ...branch, text: `${word}${branch.text}` }));
 }
 
 /** A chain of passes without those in its middle. */

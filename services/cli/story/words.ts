@@ -75,7 +75,7 @@ function fieldsOf(value: unknown): string {
 }
 
 /** A value in a few words. */
-function shown(value: unknown): string {
+export function shown(value: unknown): string {
   if (value === null || value === undefined || value === '') return 'none';
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (Array.isArray(value))
@@ -84,7 +84,7 @@ function shown(value: unknown): string {
   return cut(String(value));
 }
 
-const cut = (text: string): string =>
+export const cut = (text: string): string =>
   text.length > longestValue ? `${text.slice(0, longestValue - 1)}…` : text;
 
 /** The first of the items and how many more there are; all of them where that would hide only one. */

@@ -9,6 +9,8 @@ export const programs = {
   kubectl: { command: 'kubectl', variable: 'KUBECTL', debianPackage: undefined },
   // Nothing but the manifests and the tests needs helm.
   helm: { command: 'helm', variable: 'HELM', debianPackage: undefined },
+  // Nothing but the tests of the console needs a browser.
+  chromium: { command: 'chromium', variable: 'CHROMIUM', debianPackage: 'chromium' },
 } as const satisfies Record<string, { command: string; variable: string; debianPackage: string | undefined }>;
 
 export type ProgramName = keyof typeof programs;

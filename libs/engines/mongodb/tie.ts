@@ -1,0 +1,9 @@
+import type { Tie } from '../../engine/contract.ts';
+import type { MongodbSaid } from './said.ts';
+
+/** A member follows the primary that it knows. */
+export function tie(said: MongodbSaid): Tie {
+  if (!said.ok || said.value.state === 'primary') return {};
+  const { primary, isCurrent } = said.value;
+  return primary === null ? { lag: 'cut off' } : { follows: primary, lag: isCurrent ? 'in step' : 'behind' };
+}

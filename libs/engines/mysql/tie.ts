@@ -1,0 +1,10 @@
+import type { Tie } from '../../engine/contract.ts';
+import type { MysqlSaid } from './said.ts';
+
+const lags = { online: 'in step', recovering: 'behind', offline: 'cut off' } as const;
+
+/** A member follows the primary of its group, as it sees that. */
+export function tie(said: MysqlSaid): Tie {
+  if (!said.ok || said.value.isPrimary) return {};
+  return { follows: said.value.group.find(({ isPrimary }) => isPrimary)?.name, lag: lags[said.value.state] };
+}

@@ -1,0 +1,146 @@
+import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { homedir, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Command, InvalidArgumentError } from 'commander';
+import { decodeRecording } from '../../../libs/engine/recording.ts';
+import { isError } from '../../../libs/errors/catalogue.ts';
+import { connectKube } from '../../../libs/kube/client.ts';
+import { readConfig, settings } from '../../../libs/service/config.ts';
+import { findInstalled } from '../follow/installed.ts';
+import { findPlace, type Place } from '../follow/place.ts';
+import { kubeFrom } from '../records/arguments.ts';
+import { logTo } from '../show/log.ts';
+
+interface UiOptions {
+  allowApply?: true;
+  namespace?: string;
+  port: number;
+  open: boolean;
+  from?: string;
+  export?: string;
+  kube?: string;
+  dir: string;
+}
+
+const help = `
+It shows the "quorate up" that runs in this folder, or the Quorate that is installed where
+your kubeconfig leads. It listens on this machine alone, and the address that it prints is
+its key. docs/console.md tells the rest.
+
+Examples:
+  quorate ui
+  quorate ui --allow-apply
+  quorate ui --from incident.quorate --export incident.html`;
+
+export function addUi(program: Command): void {
+  program
+    .command('ui')
+    .description('open the console in a browser: what is, what happened, and what an edit would do')
+    .option('--allow-apply', 'let edits be applied from the page; without it, it only reads')
+    .option('-n, --namespace <namespace>', 'only the clusters of this namespace')
+    .option('--port <port>', 'the port to listen on; 0 takes a free one', parsePort, 0)
+    .option('--no-open', 'only print the address')
+    .option('--from <file>', 'show a recording that was exported')
+    .option('--export <file>', 'write the page to a file of HTML instead, with the recording of --from in it')
+    .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .addHelpText('after', help)
+    .action(ui);
+}
+
+function parsePort(text: string): number {
+  if (/^\d+$/.test(text) && Number(text) <= 65_535) return Number(text);
+  throw new InvalidArgumentError('Use a number from 0 to 65535.');
+}
+
+const log = logTo((line) => console.error(line));
+
+async function ui(options: UiOptions): Promise<void> {
+  const stop = new AbortController();
+  for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, () => stop.abort());
+  const place =
+    options.from === undefined && options.export === undefined ? await placeOf(options) : undefined;
+  try {
+    await (place ? showLive(place, options, stop.signal) : showRecordings(options, stop.signal));
+  } finally {
+    stop.abort();
+  }
+}
+
+async function placeOf({ dir, kube }: UiOptions): Promise<Place | undefined> {
+  try {
+    return await findPlace(dir, kube);
+  } catch (error) {
+    if (!isError(error, 'CONFIG_INVALID') || process.env['KUBECONFIG']) throw error;
+    const kubeconfigPath = join(homedir(), '.kube', 'config');
+    const natsUrl = process.env['NATS_URL'] || undefined;
+    if (existsSync(kubeconfigPath))
+      return { kube: kubeFrom(kube), kubeconfigPath, namespaces: undefined, natsUrl };
+    console.error(
+      'There is no kubeconfig, and no "quorate up" runs here. The page shows the recordings that you drop on it.',
+    );
+    return undefined;
+  }
+}
+
+async function showLive(place: Place, options: UiOptions, signal: AbortSignal): Promise<void> {
+  // Other commands start without all that.
+  const { runConsole } = await import('../../console/server/console.ts');
+  const { kubeconfigPath, natsUrl } = place;
+  const asking = connectKube({ id: place.kube, kubeconfigPath });
+  const installed =
+    natsUrl === undefined && kubeconfigPath ? await findInstalled(asking, kubeconfigPath) : undefined;
+  const own = settings.pick({ QUORATE_KUBE: true, QUORATE_NAMESPACES: true, QUORATE_KUBES_NAMESPACE: true });
+  const config = readConfig(own, { ...installed?.settings, ...process.env });
+  const kube = options.kube ?? config.QUORATE_KUBE;
+  const token = randomBytes(24).toString('base64url');
+  await runConsole({
+    place: {
+      ...{ kube, kubeconfigPath, natsUrl: natsUrl ?? (await installed?.forwardNats(log, signal)) },
+      namespaces: options.namespace === undefined ? config.QUORATE_NAMESPACES : [options.namespace],
+    },
+    kubesNamespace: config.QUORATE_KUBES_NAMESPACE,
+    foreseeThere: (id) => (id === kube ? installed?.foresee : undefined),
+    mayApply: options.allowApply === true,
+    listening: (port) => announce(`http://127.0.0.1:${port}/#token=${token}`, options),
+    ...{ token, port: options.port, log, signal },
+  }).finally(() => asking.close());
+}
+
+async function showRecordings(options: UiOptions, signal: AbortSignal): Promise<void> {
+  const { readPage, withRecording } = await import('../../console/server/page.ts');
+  const recording = options.from === undefined ? undefined : await readFile(options.from);
+  // A file that the page would refuse is refused here, where its author still has the means to make another.
+  if (recording) decodeRecording(recording);
+  const page = recording ? withRecording(await readPage(), recording) : await readPage();
+  if (options.export !== undefined) {
+    await writeFile(options.export, page, { mode: 0o600 });
+    return console.log(`${options.export}: open it in a browser; it needs no server`);
+  }
+  announce(`file://${privateFile(page)}`, options);
+  await once(signal, 'abort');
+}
+
+function announce(address: string, { open }: UiOptions): void {
+  console.log(`The console is at ${address}\nRunning until Ctrl-C.`);
+  if (!open) return;
+  // Every user of a machine can read the arguments of a process, so the browser gets the token from a file.
+  const file = privateFile(`<meta http-equiv="refresh" content="0; url=${address}">`);
+  const opener = { darwin: 'open', win32: 'explorer' }[process.platform as string] ?? 'xdg-open';
+  spawn(opener, [file], { stdio: 'ignore', detached: true })
+    .once('error', () => console.error('No browser could be started: open that address yourself.'))
+    .unref();
+}
+
+/** A file of HTML that is this user's alone, and goes with the process. */
+function privateFile(html: string): string {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-ui-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const file = join(folder, 'console.html');
+  writeFileSync(file, html);
+  return file;
+}

@@ -1,0 +1,49 @@
+import type { KnownCluster } from '../../cli/follow/state.ts';
+import { marginText } from '../../cli/show/forecast.ts';
+import { differences } from '../../cli/story/differences.ts';
+import { shown } from '../../cli/story/words.ts';
+import { type Member, pictureOf } from './picture.ts';
+
+/** One point in which a cluster differs between two moments. */
+export interface Contrast {
+  what: string;
+  before: string;
+  after: string;
+}
+
+/** What a person would note who looked at a cluster twice. Pure. */
+export function compare(before: KnownCluster | undefined, after: KnownCluster | undefined): Contrast[] {
+  const [one, other] = [pointsOf(before), pointsOf(after)];
+  const points = [...new Set([...one.keys(), ...other.keys()])].map((what) => ({
+    what,
+    before: one.get(what) ?? 'not there',
+    after: other.get(what) ?? 'not there',
+  }));
+  const edits = differences(before?.resource['spec'] ?? {}, after?.resource['spec'] ?? {}, ['spec']).map(
+    ({ path, before, after }) => ({ what: path.join('.'), before: shown(before), after: shown(after) }),
+  );
+  return [...edits, ...points.filter(({ before, after }) => before !== after)];
+}
+
+function pointsOf(cluster: KnownCluster | undefined): Map<string, string> {
+  if (!cluster) return new Map();
+  const { need, version, margin, members, conditions } = pictureOf(cluster);
+  return new Map([
+    ['Status', need.word],
+    ['Version', version],
+    ['Margin', margin ? marginText(margin) : 'not known'],
+    ...members.map((member) => [member.name, memberWords(member)] as const),
+    ...conditions.map(({ type, status }) => [type, status] as const),
+  ]);
+}
+
+export const memberWords = ({ state, role, follows, lag, restarts }: Member): string =>
+  [
+    state,
+    role,
+    follows && `follows ${follows}`,
+    lag,
+    restarts > 0 && `${restarts} ${restarts === 1 ? 'restart' : 'restarts'}`,
+  ]
+    .filter(Boolean)
+    .join(', ');

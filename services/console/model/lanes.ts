@@ -1,0 +1,116 @@
+import type { Decision, StepRecord } from '../../../libs/engine/decision.ts';
+import type { RecordingEntry } from '../../../libs/engine/recording.ts';
+import { nameOf } from '../../cli/story/objects.ts';
+import { hasHappened, isDeletion, isOfResource, momentAt, objectIn, type Past } from './past.ts';
+import { needOf, type Tone, tones } from './picture.ts';
+
+/** What stands on the lanes of the time line. Pure. */
+
+export const lanes = { status: 'Status', changes: 'Kubernetes', passes: 'Passes', steps: 'Steps' } as const;
+
+export interface Mark {
+  lane: keyof typeof lanes;
+  moment: number;
+  /** Of the steps of that pass, which one. */
+  step?: number;
+  timeMs: number;
+  /** Of a status: until when it held. */
+  endMs?: number;
+  tone: Tone;
+  label: string;
+  /** How many it stands for, where they are too close to be told apart. It is the most notable of them. */
+  count: number;
+}
+
+export interface Span {
+  fromMs: number;
+  untilMs: number;
+}
+
+/** The marks in a span of time, on each lane at most one for every `stepMs`. */
+export function marksIn(past: Past, { fromMs, untilMs }: Span, stepMs: number): Mark[] {
+  const slots = { changes: new Map(), passes: new Map(), steps: new Map() } as Record<
+    string,
+    Map<number, Mark>
+  >;
+  const last = momentAt(past, untilMs);
+  for (let moment = momentAt(past, fromMs) + 1; moment <= last; moment++) {
+    for (const mark of marksOf(past, moment)) {
+      const slot = Math.floor(mark.timeMs / stepMs);
+      const present = slots[mark.lane]?.get(slot);
+      const kept = present && notability(present) >= notability(mark) ? present : mark;
+      kept.count = (present?.count ?? 0) + 1;
+      slots[mark.lane]?.set(slot, kept);
+    }
+  }
+  return Object.values(slots).flatMap((lane) => [...lane.values()].sort((a, b) => a.timeMs - b.timeMs));
+}
+
+const notability = ({ tone }: Mark): number => (tone === 'idle' ? 0 : tones.length - tones.indexOf(tone));
+
+function marksOf({ records, timesMs }: Past, moment: number): Mark[] {
+  const [record, timeMs = 0] = [records[moment], timesMs[moment]];
+  if (!record || !hasHappened(record)) return [];
+  if ('event' in record) return [{ lane: 'changes', moment, timeMs, count: 1, ...changeLook(record) }];
+  const { decision } = record;
+  const label = decision.plan?.reason ?? decision.error?.code ?? '';
+  const marks: Mark[] = [{ lane: 'passes', moment, timeMs, count: 1, tone: passTone(decision), label }];
+  let beginMs = timeMs + decision.durationMs.observe + decision.durationMs.plan;
+  for (const [step, { step: name, subject, outcome, durationMs }] of decision.steps.entries()) {
+    const label = subject === undefined ? name : `${name} ${subject}`;
+    if (outcome !== 'skipped')
+      marks.push({ lane: 'steps', moment, step, timeMs: beginMs, count: 1, tone: stepTones[outcome], label });
+    beginMs += durationMs;
+  }
+  return marks;
+}
+
+function changeLook(record: Extract<RecordingEntry, { event: unknown }>): Pick<Mark, 'tone' | 'label'> {
+  const object = objectIn(record);
+  const name = object?.metadata ? nameOf(object) : 'an object';
+  if (isDeletion(record)) return { tone: 'bad', label: `${name} gone` };
+  return record.event.event.type.endsWith('.added')
+    ? { tone: 'good', label: `${name} created` }
+    : { tone: 'idle', label: name };
+}
+
+const stepTones: Record<StepRecord['outcome'], Tone> = {
+  ...{ done: 'good', failed: 'bad', moved: 'idle' },
+  ...{ nothing: 'idle', skipped: 'idle' },
+};
+
+function passTone({ error, plan, steps }: Decision): Tone {
+  if (error || plan?.blocked) return 'bad';
+  return steps.some(({ outcome }) => outcome === 'done') ? 'busy' : 'idle';
+}
+
+/** The statuses that the cluster had, one after the other; the last has no end. */
+export function statusesOf(past: Past): Mark[] {
+  const marks: Mark[] = [];
+  for (const [moment, record] of past.records.entries()) {
+    const resource = hasHappened(record) && isOfResource(past.key, record) && objectIn(record);
+    if (!resource) continue;
+    const { tone, word } = isDeletion(record) ? ({ tone: 'idle', word: 'Gone' } as const) : needOf(resource);
+    const [before, timeMs = 0] = [marks.at(-1), past.timesMs[moment]];
+    if (before?.label === word) continue;
+    if (before) before.endMs = timeMs;
+    marks.push({ lane: 'status', moment, timeMs, tone, label: word, count: 1 });
+  }
+  return marks;
+}
+
+/** Those of a span. Statuses shorter than `stepMs` that follow each other are one: the worst of them. */
+export function statusesIn(statuses: readonly Mark[], { fromMs, untilMs }: Span, stepMs: number): Mark[] {
+  const marks: (Mark & { endMs: number })[] = [];
+  for (const status of statuses) {
+    const { timeMs, endMs = untilMs } = status;
+    if (endMs < fromMs || timeMs > untilMs) continue;
+    const before = marks.at(-1);
+    if (!before || endMs - before.timeMs > stepMs) marks.push({ ...status, endMs });
+    else {
+      const worst = notability(status) > notability(before) ? status : before;
+      marks[marks.length - 1] = { ...worst, timeMs: before.timeMs, endMs, count: before.count + 1 };
+    }
+  }
+  return marks;
+}

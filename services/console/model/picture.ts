@@ -1,0 +1,103 @@
+import type { StandingBlock } from '../../../libs/engine/blocked.ts';
+import type { Condition, Margin, Tie } from '../../../libs/engine/contract.ts';
+import { spareOf } from '../../../libs/engine/forecast.ts';
+import { plannerOf } from '../../../libs/engines/planners.ts';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { factsOf, type KnownCluster, rolesOf } from '../../cli/follow/state.ts';
+import { type ClusterView, type MemberView, viewCluster } from '../../cli/show/cluster.ts';
+
+/** A cluster at one moment, as the console draws it: the present, or a moment of its records. Pure. */
+export interface Picture extends Pick<ClusterView, 'version' | 'lastPass'> {
+  need: Need;
+  members: Member[];
+  margin: Margin | undefined;
+  conditions: (Condition & { lastTransitionTime?: string })[];
+  blocked: StandingBlock | undefined;
+}
+
+export type Member = MemberView & Tie;
+
+/** From what needs a person most to what needs nobody. */
+export const tones = ['bad', 'warning', 'busy', 'idle', 'good'] as const;
+export type Tone = (typeof tones)[number];
+
+/** What a cluster needs most. */
+export interface Need {
+  tone: Tone;
+  word: string;
+  message: string;
+}
+
+interface Status {
+  phase?: string;
+  conditions?: Picture['conditions'];
+  blocked?: StandingBlock;
+}
+
+const statusOf = (resource: KubeObject) => (resource['status'] ?? {}) as Status;
+
+/** Backups and restores have keys and passes too, but no members. */
+export const hasMembers = (engine: string): boolean => plannerOf(engine)?.roles !== undefined;
+
+export function pictureOf({ engine, resource, pods, decision }: KnownCluster): Picture {
+  const planner = plannerOf(engine);
+  const facts = planner && decision && factsOf(planner, decision);
+  const last = planner && decision && { decision, roles: rolesOf(planner, decision) };
+  const { version, members, lastPass } = viewCluster(engine, resource, pods, last);
+  const ties = (facts !== undefined && planner?.ties?.(facts)) || {};
+  const { conditions = [], blocked } = statusOf(resource);
+  return {
+    need: needOf(resource),
+    members: members.map((member) => ({ ...member, ...ties[member.name] })),
+    margin: facts === undefined ? undefined : planner?.margin?.(facts),
+    ...{ version, conditions, blocked, ...(lastPass && { lastPass }) },
+  };
+}
+
+/** Where there is no cluster. */
+export const gonePicture: Picture = {
+  need: { tone: 'idle', word: 'Not there', message: 'there is no resource of this name' },
+  ...{ version: '', members: [], margin: undefined, conditions: [], blocked: undefined },
+};
+
+export const backupConditions = ['BackedUp', 'BackedUpContinuously', 'RestoreProven'];
+
+export function needOf(resource: KubeObject): Need {
+  const { phase, conditions = [], blocked } = statusOf(resource);
+  const find = (type: string, status: string) =>
+    conditions.find((each) => each.type === type && each.status === status);
+  const told = (tone: Tone, word: string, condition: Condition | undefined): Need | undefined =>
+    condition && { tone, word, message: condition.message ?? '' };
+  const holds = (tone: Tone, type: string) => told(tone, type, find(type, 'True'));
+  if (resource.metadata.deletionTimestamp)
+    return { tone: 'busy', word: 'Deleting', message: 'it is being deleted' };
+  const isNew = phase === 'Creating';
+  const unsafe = conditions.find(
+    ({ type, status, reason }) =>
+      backupConditions.includes(type) && status === 'False' && reason !== 'NoneYet',
+  );
+  const isPaused = (resource['spec'] as { paused?: unknown } | undefined)?.paused === true;
+  const needs: (Need | undefined | false)[] = [
+    !isNew && told('bad', 'Not serving', find('Available', 'False')),
+    blocked && { tone: 'bad', word: 'Blocked', message: blocked.evidence },
+    holds('bad', 'Blocked'),
+    holds('warning', 'Recovering'),
+    holds('warning', 'Degraded'),
+    told('warning', 'Backup at risk', unsafe),
+    isPaused && { tone: 'idle', word: 'Paused', message: 'Quorate leaves it as it is' },
+    told('busy', 'Creating', find('Available', 'False')),
+    holds('busy', 'Upgrading'),
+    holds('busy', 'Scaling'),
+    told('good', 'Healthy', find('Available', 'True')),
+  ];
+  return (
+    needs.find((need) => !!need) ?? { tone: 'busy', word: 'Pending', message: 'no pass has told of it yet' }
+  );
+}
+
+/** Who needs a person more comes first; of those that need alike, who has fewer members to spare. */
+export function byNeed(one: Picture, other: Picture): number {
+  const rank = ({ need }: Picture) => tones.indexOf(need.tone);
+  const spare = ({ need, margin }: Picture) => (margin && need.tone !== 'good' ? spareOf(margin) : 0);
+  return rank(one) - rank(other) || spare(one) - spare(other);
+}

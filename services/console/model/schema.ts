@@ -1,0 +1,87 @@
+import { isMap, isNode, isScalar, isSeq, type Node, parseDocument } from 'yaml';
+import type { ResourceDefinition } from '../../../libs/kube/definition.ts';
+import { type Schema, structuralSchemaOf } from '../../../libs/kube/schema.ts';
+
+/** What the schema of a kind says about a text that is being written. Pure. */
+
+/** Something wrong, and where it stands in the text. */
+export interface Problem {
+  from: number;
+  to: number;
+  message: string;
+}
+
+const rootOf = ({ spec }: ResourceDefinition): Schema => ({
+  properties: { apiVersion: {}, kind: {}, metadata: {}, spec: structuralSchemaOf(spec) },
+});
+
+/** What a worker would refuse, in its words, and the fields that the API would drop without one. */
+export function problemsIn(text: string, resource: ResourceDefinition): Problem[] {
+  const document = parseDocument(text, { prettyErrors: false });
+  if (document.errors.length > 0)
+    return document.errors.map(({ pos: [from, to], message }) => ({ from, to, message }));
+  if (!isMap(document.contents)) return [{ from: 0, to: text.length, message: 'This is no resource.' }];
+  const read = resource.spec.safeParse((document.toJS() as { spec?: unknown }).spec ?? {});
+  const refused = (read.error?.issues ?? []).map(({ path: within, message }) => {
+    const path = ['spec', ...within];
+    // A field that is missing has no place: the nearest that has one stands for it.
+    const nodes = path.map((_, index) => document.getIn(path.slice(0, index + 1), true)).filter(isNode);
+    return { ...placeOf(nodes.at(-1)), message: `${path.join('.')}: ${message}` };
+  });
+  return [...unknownIn(document.contents, rootOf(resource), []), ...refused];
+}
+
+const placeOf = (node: Node | undefined) => ({ from: node?.range?.[0] ?? 0, to: node?.range?.[1] ?? 0 });
+
+function unknownIn(node: unknown, schema: Schema, path: string[]): Problem[] {
+  const { properties, items } = schema;
+  if (isSeq(node) && items) return node.items.flatMap((item) => unknownIn(item, items, path));
+  if (!isMap(node) || !properties || schema['x-kubernetes-preserve-unknown-fields']) return [];
+  return node.items.flatMap(({ key, value }) => {
+    if (!isScalar(key)) return [];
+    const name = String(key.value);
+    const known = Object.hasOwn(properties, name) ? properties[name] : undefined;
+    if (known) return unknownIn(value, known, [...path, name]);
+    return [{ ...placeOf(key), message: `${[...path, name].join('.')}: there is no such field` }];
+  });
+}
+
+export interface Suggestion {
+  label: string;
+  /** What is written. */
+  apply: string;
+  detail: string;
+  info: string;
+}
+
+/**
+ * What can follow a text: the fields of the place where it ends, or the values of its last field. It goes by indentation, since a
+ * text that is being typed is seldom YAML.
+ */
+export function suggestionsAfter(text: string, resource: ResourceDefinition): Suggestion[] {
+  const lines = text.split('\n').map((line) => /^([ -]*)(?:([\w./-]+):)?(.*)$/.exec(line) ?? []);
+  const [, indent = '', field] = lines.pop() ?? [];
+  const path: string[] = [];
+  let depth = indent.length;
+  for (const [, before = '', name] of lines.reverse()) {
+    if (name === undefined || before.length >= depth) continue;
+    path.unshift(name);
+    depth = before.length;
+  }
+  const inner = (schema: Schema | undefined, name: string) => (schema?.items ?? schema)?.properties?.[name];
+  const schema = path.reduce(inner, rootOf(resource));
+  if (field !== undefined) {
+    const own = inner(schema, field);
+    const values = own?.type === 'boolean' ? [true, false] : ((own?.['enum'] ?? []) as unknown[]);
+    return values.map(String).map((label) => ({ label, apply: label, detail: '', info: '' }));
+  }
+  return Object.entries((schema?.items ?? schema)?.properties ?? {}).map(
+    ([label, { type = '', description = '' }]) => ({
+      label,
+      apply:
+        type === 'object' || type === 'array' ? `${label}:\n${' '.repeat(indent.length + 2)}` : `${label}: `,
+      detail: String(type),
+      info: String(description),
+    }),
+  );
+}

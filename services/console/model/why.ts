@@ -1,0 +1,136 @@
+import type { RecordingEntry } from '../../../libs/engine/recording.ts';
+import { parseKey } from '../../../libs/kube/key.ts';
+import { type Cause, causeOf } from '../../cli/story/cause.ts';
+import { type History, historyOf } from '../../cli/story/history.ts';
+import { shortId } from '../../cli/story/lines.ts';
+import { type Change, nameOf } from '../../cli/story/objects.ts';
+import type { Branch } from '../../cli/story/tree.ts';
+import { type Answer, toldOnce, whyCondition, whyObject } from '../../cli/story/why.ts';
+import { isOfResource, lastOfEach, objectIn, type Past, storyAt } from './past.ts';
+
+/** What a click asks, answered by the code of `quorate why`. Pure. */
+
+/** Without `about`, it is about the record of the moment itself. */
+export type About = { step: number } | { object: string } | { condition: string };
+
+export function why(past: Past, moment: number, about?: About): Answer {
+  return toldOnce(answerTo(past, moment, about));
+}
+
+const nothing: Answer = { about: '', parts: [] };
+
+function answerTo(past: Past, moment: number, about: About | undefined): Answer {
+  if (about && 'object' in about) return whyThere(past, moment, about.object);
+  if (about && 'condition' in about) return whyTurned(past, moment, about.condition);
+  const [record, told] = [past.records[moment], storyAt(past, moment)];
+  if (told?.type === 'change') return whyChanged(past, moment, told);
+  if (!record || !('decision' in record)) return nothing;
+  const { decision } = record;
+  const step = about && decision.steps[about.step];
+  const outcome =
+    step &&
+    {
+      done: 'was done',
+      failed: 'failed',
+      skipped: 'was skipped',
+      moved: 'had to wait',
+      nothing: 'had nothing to do',
+    }[step.outcome];
+  const what = step
+    ? `${step.step} ${outcome}${step.detail ? ` (${step.detail})` : ''}`
+    : `pass ${shortId(decision.id)} ran`;
+  const causes = [causeOf(historyAround(past, moment), decision, step && [step])];
+  return { about: what, parts: [{ what, time: decision.time, causes }] };
+}
+
+/** So many records before a moment are searched for its causes. A chain that is longer leads on from its last link. */
+const reach = 3000;
+/** A pass is told at its beginning, and sees what is told after that. */
+const reachAfter = 100;
+
+function historyAround(past: Past, moment: number, after = reachAfter): History {
+  const first = Math.max(0, moment - reach);
+  const records = [...lastOfEach(past, first - 1), ...past.records.slice(first, moment + 1 + after)];
+  return historyOf(parseKey(past.key)?.name ?? '', records);
+}
+
+const isOf = (object: string, entry: RecordingEntry): boolean => {
+  const found = objectIn(entry);
+  return found?.metadata !== undefined && nameOf(found) === object;
+};
+
+/** Why the object that had this name at the moment was made, and why it went if it had. */
+function whyThere(past: Past, moment: number, object: string): Answer {
+  const last = past.records.findLastIndex((entry, index) => index <= moment && isOf(object, entry));
+  const { uid, deletionTimestamp } = objectIn(past.records[last])?.metadata ?? {};
+  if (uid === undefined) return nothing;
+  const first = past.records.findIndex((entry) => objectIn(entry)?.metadata?.uid === uid);
+  const partsAt = (around: number) =>
+    whyObject(historyAround(past, around), object).parts.filter((part) => part.uid === uid);
+  const told = storyAt(past, last);
+  const isGoing = deletionTimestamp !== undefined || (told?.type === 'change' && told.change === 'deleted');
+  return {
+    about: object,
+    parts: [...(isGoing ? partsAt(last).slice(0, -1) : []), ...partsAt(first).slice(-1)],
+  };
+}
+
+/** Why a condition was as it was at the moment. */
+function whyTurned(past: Past, moment: number, type: string): Answer {
+  let [turn, status]: [number, unknown] = [-1, undefined];
+  for (const [index, entry] of past.records.slice(0, moment + 1).entries()) {
+    if (!isOfResource(past.key, entry)) continue;
+    const { conditions = [] } = (objectIn(entry)?.['status'] ?? {}) as {
+      conditions?: { type: string; status: string }[];
+    };
+    const present = conditions.find((condition) => condition.type === type)?.status;
+    if (present !== status) [turn, status] = [index, present];
+  }
+  return whyCondition(historyAround(past, turn, 0), type);
+}
+
+/** Longer than this before a change was told of, no step has made it, in milliseconds. */
+const effectDelayMs = 10_000;
+
+function whyChanged(past: Past, moment: number, change: Change): Answer {
+  const { object, time, uid, differences, by } = change;
+  const record = past.records[moment];
+  const isResource = record !== undefined && isOfResource(past.key, record);
+  const isEnd = change.change === 'deleted' || differences.some(({ path }) => path[0] === 'deletion');
+  if (isEnd || (change.change === 'added' && !isResource))
+    return { about: object, parts: whyThere(past, moment, object).parts.slice(0, 1) };
+  const turned = differences.flatMap(({ path }) =>
+    isResource && path.at(-2) === 'conditions' ? path.slice(-1) : [],
+  );
+  if (turned.length > 0)
+    return { about: object, parts: turned.flatMap((type) => whyTurned(past, moment, type).parts) };
+  const history = historyAround(past, moment);
+  const isRecent = (since: string) => since <= time && Date.parse(time) - Date.parse(since) < effectDelayMs;
+  const step = history.touching(uid).findLast(({ decision }) => isRecent(decision.time));
+  const pass = history.decisions.findLast((decision) => isRecent(decision.time));
+  const isOurs = by?.split(', ').includes('quorate') === true;
+  const ours: Cause[] = step
+    ? [causeOf(history, step.decision, [step.record])]
+    : pass
+      ? [causeOf(history, pass)]
+      : [];
+  const itself: Cause = {
+    type: 'change',
+    time,
+    object,
+    change: change.change,
+    differences,
+    ...(by && { by }),
+  };
+  const what = `${object} ${change.change === 'added' ? 'was made' : 'changed'}`;
+  return { about: object, parts: [{ what, time, causes: [itself, ...(isOurs ? ours : [])] }] };
+}
+
+/** The moment that a link of a chain tells of; -1 where it is not kept. */
+export function momentOf({ records }: Past, link: NonNullable<Branch['link']>): number {
+  return records.findIndex((entry) =>
+    'decision' in link
+      ? 'decision' in entry && entry.decision.id === link.decision
+      : 'event' in entry && entry.event.event.time === link.time && isOf(link.object, entry),
+  );
+}

@@ -1,0 +1,31 @@
+import { hmac } from '@noble/hashes/hmac.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+
+/**
+ * In a browser this stands for `node:crypto`, `node:util` and `node:zlib`, as far as the code needs them that the page shares with
+ * the command line. Where that code takes more of Node, the page cannot be built.
+ */
+
+export { dequal as isDeepStrictEqual } from 'dequal';
+export { gunzipSync } from 'fflate';
+
+function hashing(algorithm: string, hash: { update(bytes: Uint8Array): unknown; digest(): Uint8Array }) {
+  const self = {
+    update(data: string | Uint8Array) {
+      hash.update(typeof data === 'string' ? utf8ToBytes(data) : data);
+      return self;
+    },
+    digest(encoding: string) {
+      if (algorithm !== 'sha256' || encoding !== 'hex')
+        throw new Error(`the page has no ${algorithm} as ${encoding}`);
+      return bytesToHex(hash.digest());
+    },
+  };
+  return self;
+}
+
+export const createHash = (algorithm: string) => hashing(algorithm, sha256.create());
+
+export const createHmac = (algorithm: string, key: string) =>
+  hashing(algorithm, hmac.create(sha256, utf8ToBytes(key)));

@@ -1,0 +1,60 @@
+import './editor.css';
+import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
+import { yaml } from '@codemirror/lang-yaml';
+import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
+import { linter, lintGutter } from '@codemirror/lint';
+import { tags } from '@lezer/highlight';
+import { basicSetup, EditorView } from 'codemirror';
+import { useEffect, useRef } from 'react';
+import type { ResourceDefinition } from '../../../../libs/kube/definition.ts';
+import { problemsIn, suggestionsAfter } from '../../model/schema.ts';
+
+const colours = HighlightStyle.define([
+  { tag: tags.propertyName, color: 'var(--busy)' },
+  { tag: tags.string, color: 'var(--good)' },
+  { tag: [tags.comment, tags.punctuation], color: 'var(--idle)' },
+]);
+
+interface EditorProps {
+  /** The text that it begins with. */
+  initial: string;
+  resource: ResourceDefinition;
+  changed(text: string): void;
+}
+
+/** YAML with what the schema of its kind knows: fields and values to choose, and what is wrong. Tab leaves it, as any field. */
+export function Editor({ initial, resource, changed }: EditorProps) {
+  const element = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const complete = (context: CompletionContext) => {
+      const word = context.matchBefore(/[\w.-]*/);
+      if (!word || (word.text === '' && !context.explicit)) return null;
+      return {
+        from: word.from,
+        options: suggestionsAfter(context.state.sliceDoc(0, word.from), resource),
+        validFor: /^[\w.-]*$/,
+      };
+    };
+    const problems = ({ state: { doc } }: EditorView) =>
+      problemsIn(doc.toString(), resource).map(({ from, to, message }) => ({
+        ...{ from: Math.min(from, doc.length), to: Math.min(to, doc.length) },
+        ...{ message, severity: 'error' as const },
+      }));
+    const view = new EditorView({
+      doc: initial,
+      parent: element.current as HTMLElement,
+      extensions: [
+        ...[basicSetup, yaml(), syntaxHighlighting(colours), EditorView.lineWrapping],
+        ...[
+          autocompletion({ override: [complete], icons: false }),
+          linter(problems, { delay: 200 }),
+          lintGutter(),
+        ],
+        EditorView.contentAttributes.of({ 'aria-label': 'The resource, as YAML' }),
+        EditorView.updateListener.of(({ docChanged, state }) => docChanged && changed(state.doc.toString())),
+      ],
+    });
+    return () => view.destroy();
+  }, [initial, resource, changed]);
+  return <div ref={element} className="editor" />;
+}

@@ -1,0 +1,29 @@
+import { Alert, Text } from '@mantine/core';
+import { CircleX } from 'lucide-react';
+import { Component, type ReactNode } from 'react';
+import { messageOf, QuorateError } from '../../../../libs/errors/catalogue.ts';
+
+/** What went wrong, and what to do about it. */
+export function Failure({ error }: { error: unknown }) {
+  return (
+    <Alert color="red" icon={<CircleX size={18} />} py="sm">
+      <Text size="sm" fw={600} className="sentence">
+        {messageOf(error)}
+      </Text>
+      {error instanceof QuorateError && <Text size="sm">{error.help}</Text>}
+    </Alert>
+  );
+}
+
+/** A recording may hold anything. What cannot be drawn of it is said so, and the rest of the page goes on. */
+export class Guard extends Component<{ children: ReactNode }, { error?: unknown }> {
+  override state: { error?: unknown } = {};
+  static getDerivedStateFromError = (error: unknown) => ({ error });
+  override render() {
+    return 'error' in this.state ? (
+      <Failure error={`this cannot be shown: ${messageOf(this.state.error)}`} />
+    ) : (
+      this.props.children
+    );
+  }
+}

@@ -1,0 +1,59 @@
+import { Alert, Group, Stack, Text } from '@mantine/core';
+import { spareOf } from '../../../../libs/engine/forecast.ts';
+import type { Foreseen } from '../../../cli/foresee/foresee.ts';
+import { shown } from '../../../cli/story/words.ts';
+import { BlockedNote } from './conditions.tsx';
+import { Quiet } from './panel.tsx';
+import { MarginMeter, NeedBadge } from './tone.tsx';
+
+const ends = {
+  rests: { tone: 'good', word: 'At the end' },
+  blocked: { tone: 'bad', word: 'Blocked' },
+  unfinished: { tone: 'warning', word: 'Left unfinished' },
+} as const;
+
+/** What `quorate plan` tells: each step with what serves meanwhile, and where it ends. */
+export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { foreseen: Foreseen }) {
+  const { steps, end, reason, message, marginAtEnd } = forecast;
+  return (
+    <Stack gap="sm">
+      <Group gap={6}>
+        {changes.map(({ path, before, after }) => (
+          <code key={path.join('.')} className="change">
+            {path.join('.')} <del>{shown(before)}</del> → <ins>{shown(after)}</ins>
+          </code>
+        ))}
+        {changes.length === 0 && <Quiet>The edit changes nothing of the spec.</Quiet>}
+      </Group>
+      {notes.map((note) => (
+        <Alert key={note} color="orange" py="xs" role="note">
+          {note}
+        </Alert>
+      ))}
+      {steps.length === 0 && <Quiet>No step would be taken.</Quiet>}
+      <ol className="chain steps" aria-label="Steps">
+        {steps.map(({ step, why, margin }, index) => (
+          <li
+            // biome-ignore lint/suspicious/noArrayIndexKey: a step is known by its place.
+            key={index}
+            className={!margin || spareOf(margin) > 0 ? 'good' : spareOf(margin) < 0 ? 'bad' : 'warning'}
+          >
+            <Group justify="space-between" gap="0 8px">
+              <b>{step}</b>
+              <MarginMeter margin={margin} />
+            </Group>
+            <small>{why}</small>
+          </li>
+        ))}
+      </ol>
+      <Group justify="space-between" gap="xs">
+        <NeedBadge need={ends[end]} />
+        <MarginMeter margin={marginAtEnd} />
+      </Group>
+      <Text size="sm">
+        <b>{reason}:</b> {message}
+      </Text>
+      {blocked && <BlockedNote blocked={blocked} />}
+    </Stack>
+  );
+}

@@ -1,0 +1,19 @@
+import type { Paint } from '../../../cli/show/paint.ts';
+
+/** The command line's texts, with their colours: `paint` marks them by characters that no text has, and `Painted` draws that. */
+
+export const paint: Paint = (colour, text) => `\ue000${colour}\ue001${text}\ue000`;
+
+export function Painted({ text }: { text: string }) {
+  return text.split('\ue000').map((part, index) => {
+    const [colour, words] = part.split('\ue001');
+    return words === undefined ? (
+      part
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts of one text have nothing but their order.
+      <span key={index} data-paint={colour}>
+        {words}
+      </span>
+    );
+  });
+}

@@ -1,0 +1,66 @@
+import { useMemo } from 'react';
+import { factsIn } from '../../../cli/story/facts.ts';
+import { clock } from '../../../cli/story/lines.ts';
+import { type Past, storyAt } from '../../model/past.ts';
+import { Painted, paint } from './painted.tsx';
+import { Quiet } from './panel.tsx';
+
+/** So many records that tell nothing are passed over at most. */
+const reach = 200;
+
+const factsAt = (past: Past, moment: number): string[] => {
+  const told = storyAt(past, moment);
+  return told ? factsIn(told, paint) : [];
+};
+
+/** The next moments, forwards or backwards, of which `quorate events` has something to say. */
+export function notableMoments(past: Past, from: number, direction: 1 | -1, most: number): number[] {
+  const found: number[] = [];
+  for (let far = 1; far <= reach && found.length < most; far++)
+    if (factsAt(past, from + far * direction).length > 0) found.push(from + far * direction);
+  return found;
+}
+
+interface StoryProps {
+  past: Past;
+  moment: number;
+  /** How many are told before the moment, and after it. */
+  around: [number, number];
+  isMarked: boolean;
+  go(moment: number): void;
+}
+
+/** What `quorate events` tells around a moment. */
+export function Story({ past, moment, around: [before, after], isMarked, go }: StoryProps) {
+  const moments = useMemo(
+    () => [
+      ...notableMoments(past, moment + 1, -1, before).reverse(),
+      ...notableMoments(past, moment, 1, after),
+    ],
+    [past, moment, before, after],
+  );
+  if (moments.length === 0) return <Quiet>Nothing happened around this time.</Quiet>;
+  return (
+    <div className="rows">
+      {moments.map((each) => (
+        <button
+          type="button"
+          key={each}
+          className="row fact"
+          aria-current={isMarked && each === moment}
+          data-later={each > moment || undefined}
+          onClick={() => go(each)}
+        >
+          <time>{clock(new Date(past.timesMs[each] ?? 0).toISOString())}</time>
+          <span className="facts">
+            {factsAt(past, each).map((fact) => (
+              <span key={fact}>
+                <Painted text={fact} />
+              </span>
+            ))}
+          </span>
+        </button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,191 @@
+import './timeline.css';
+import { ActionIcon } from '@mantine/core';
+import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import * as vis from 'vis-timeline/standalone';
+import { lanes, type Mark, marksIn, type Span, statusesIn, statusesOf } from '../../model/lanes.ts';
+import { momentAt, type Past } from '../../model/past.ts';
+
+interface TimelineProps {
+  past: Past;
+  moment: number;
+  /** The moment that it is compared with. */
+  pinned: number | undefined;
+  go(moment: number, step?: number): void;
+  /** What stands beside the buttons that zoom. */
+  children: ReactNode;
+}
+
+/** Marks that are closer than this are one, in pixels. */
+const slotWidth = 26;
+const letterWidth = 6.6;
+
+const momentLibrary = (vis as unknown as { moment(date: unknown): { utc(): never } }).moment;
+
+const options: vis.TimelineOptions = {
+  ...{ stack: false, selectable: false, showCurrentTime: false, orientation: 'top', zoomMin: 50 },
+  ...{ margin: { item: 7, axis: 7 }, groupHeightMode: 'fixed', preferZoom: true, showMajorLabels: false },
+  moment: (date: unknown) => momentLibrary(date).utc(),
+  format: {
+    minorLabels: {
+      millisecond: 'mm:ss.SSS',
+      second: 'HH:mm:ss',
+      minute: 'HH:mm',
+      hour: 'ddd HH:mm',
+      weekday: 'MMM D',
+      day: 'MMM D',
+    },
+  },
+};
+
+function wholeSpan({ timesMs }: Past): Span {
+  const [firstMs = 0, lastMs = 0] = [timesMs[0], timesMs.at(-1)];
+  const lengthMs = Math.max(1000, lastMs - firstMs);
+  return { fromMs: firstMs - lengthMs * 0.04, untilMs: firstMs + lengthMs * 1.14 };
+}
+
+/** The lanes. The library is given only what can be told apart in the span that is shown, however many records there are. */
+export function Timeline({ past, moment, pinned, go, children }: TimelineProps) {
+  const element = useRef<HTMLDivElement>(null);
+  const marks = useRef<Mark[]>([]);
+  /** Until a person zooms or drags, it shows all that there is, also what comes. */
+  const showsAll = useRef(true);
+  const [line, setLine] = useState<vis.Timeline>();
+  const [shown, setShown] = useState<Span & { width: number }>();
+  const statuses = useMemo(() => statusesOf(past), [past]);
+  const goToTime = useEffectEvent((time: Date) => go(Math.max(0, momentAt(past, time.getTime()))));
+  const clicked = useEffectEvent(({ item, time, what }: vis.TimelineEventPropertiesResult) => {
+    const mark = item === null || item === undefined ? undefined : marks.current[Number(item)];
+    if (mark) go(mark.moment, mark.step);
+    else if (what === 'background' || what === 'axis') goToTime(time);
+  });
+  const firstSpan = useEffectEvent(() => wholeSpan(past));
+
+  useEffect(() => {
+    const container = element.current as HTMLElement;
+    const { fromMs, untilMs } = firstSpan();
+    const groups = Object.entries(lanes).map(([id, content], order) => ({
+      id,
+      content,
+      order,
+      className: `lane-${id}`,
+    }));
+    const made = new vis.Timeline(container, [], groups, { ...options, start: fromMs, end: untilMs });
+    made.addCustomTime(fromMs, 'cursor');
+    const note = () => {
+      const { start, end } = made.getWindow();
+      const next = {
+        fromMs: start.getTime(),
+        untilMs: end.getTime(),
+        width: container.querySelector('.vis-center')?.clientWidth || 1,
+      };
+      setShown((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
+    };
+    made.on('changed', note);
+    made.on('rangechange', ({ byUser }) => {
+      if (byUser) showsAll.current = false;
+    });
+    made.on('timechange', ({ id, time }) => id === 'cursor' && goToTime(time));
+    // The end of a drag is told as a click, too.
+    let downX = 0;
+    made.on('mouseDown', ({ pageX }) => {
+      downX = pageX;
+    });
+    made.on('click', (event) => Math.abs(event.pageX - downX) < 6 && clicked(event));
+    setLine(made);
+    return () => made.destroy();
+  }, []);
+
+  useEffect(() => {
+    if (!line || !shown) return;
+    const pixelMs = (shown.untilMs - shown.fromMs) / shown.width;
+    marks.current = [
+      ...statusesIn(statuses, shown, 3 * pixelMs),
+      ...marksIn(past, shown, slotWidth * pixelMs),
+    ];
+    line.setItems(marks.current.map((mark, id, all) => itemOf(mark, id, all[id + 1], pixelMs, shown)));
+  }, [line, shown, past, statuses]);
+
+  const timeMs = past.timesMs[moment] ?? 0;
+  useEffect(() => {
+    if (!line) return;
+    line.setCustomTime(timeMs, 'cursor');
+    const { start, end } = line.getWindow();
+    if (!showsAll.current && (timeMs < start.getTime() || timeMs > end.getTime()))
+      line.moveTo(timeMs, { animation: false });
+  }, [line, timeMs]);
+
+  useEffect(() => {
+    const { fromMs, untilMs } = wholeSpan(past);
+    if (showsAll.current) line?.setWindow(fromMs, untilMs, { animation: false });
+  }, [line, past]);
+
+  const pinnedMs = pinned === undefined ? undefined : past.timesMs[pinned];
+  useEffect(() => {
+    if (!line || pinnedMs === undefined) return;
+    line.addCustomTime(pinnedMs, 'pinned');
+    return () => void (element.current && line.removeCustomTime('pinned'));
+  }, [line, pinnedMs]);
+
+  const zoom = (factor: number) => {
+    const { fromMs, untilMs } = factor === 0 || !shown ? wholeSpan(past) : shown;
+    showsAll.current = factor === 0;
+    const halfMs = ((untilMs - fromMs) * factor) / 2;
+    const [start, end] = factor === 0 ? [fromMs, untilMs] : [timeMs - halfMs, timeMs + halfMs];
+    line?.setWindow(start, end, { animation: false });
+  };
+  const zooms = [
+    ['Zoom in', ZoomIn, 1 / 3],
+    ['Zoom out', ZoomOut, 3],
+    ['Show all', Maximize2, 0],
+  ] as const;
+  return (
+    <>
+      <div className="toolbar">
+        {children}
+        <ActionIcon.Group>
+          {zooms.map(([label, Icon, factor]) => (
+            <ActionIcon
+              key={label}
+              variant="default"
+              size="lg"
+              aria-label={label}
+              title={label}
+              onClick={() => zoom(factor)}
+            >
+              <Icon size={16} />
+            </ActionIcon>
+          ))}
+        </ActionIcon.Group>
+      </div>
+      <div ref={element} className="timeline" />
+    </>
+  );
+}
+
+/** A mark has its words where there is room for them before the next one. */
+function itemOf(
+  mark: Mark,
+  id: number,
+  next: Mark | undefined,
+  pixelMs: number,
+  { untilMs }: Span,
+): vis.DataItem {
+  const { lane, timeMs, endMs, tone, label, count } = mark;
+  const room = ((next?.lane === lane ? next.timeMs : untilMs) - timeMs) / pixelMs - 22;
+  const [whole, short] = count > 1 ? [`${label} +${count - 1}`, `${count}`] : [label, ''];
+  // As an element, since the library would take a text for HTML.
+  const content = document.createElement('span');
+  content.textContent =
+    endMs !== undefined ? label : ([whole, short].find(({ length }) => length * letterWidth < room) ?? '');
+  content.title = whole;
+  const shape = endMs === undefined ? { type: 'point' } : { type: 'range', end: endMs };
+  return {
+    id,
+    group: lane,
+    start: timeMs,
+    className: `${tone}${count > 1 ? ' several' : ''}`,
+    content: content as never,
+    ...shape,
+  };
+}

@@ -1,0 +1,59 @@
+import { ArrowRight } from 'lucide-react';
+import { useMemo } from 'react';
+import { type Branch, partBranch } from '../../../cli/story/tree.ts';
+import type { Past } from '../../model/past.ts';
+import { type About, momentOf, why } from '../../model/why.ts';
+import { Painted, paint } from './painted.tsx';
+import { Quiet } from './panel.tsx';
+
+interface WhyProps {
+  past: Past;
+  moment: number;
+  about: About | undefined;
+  go(moment: number): void;
+}
+
+/** The chain that `quorate why` tells, the latest link first. Each link leads to its own moment. */
+export function Why({ past, moment, about, go }: WhyProps) {
+  const parts = useMemo(
+    () => why(past, moment, about).parts.map(({ uid: _, ...part }) => partBranch(part, paint)),
+    [past, moment, about],
+  );
+  if (parts.length === 0) return <Quiet>Nothing that is kept tells of this.</Quiet>;
+  const follow = (link: NonNullable<Branch['link']>) => {
+    const found = momentOf(past, link);
+    if (found >= 0) go(found);
+  };
+  return parts.map(({ text, children }) => (
+    <div key={text} className="answer">
+      <p>
+        <Painted text={text} />
+      </p>
+      <ol className="chain">
+        {children.flatMap(linksOf).map(({ text, link, children: words }, place) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: one pass may stand in a chain twice.
+          <li key={place} className={link && 'decision' in link ? 'busy' : link ? 'warning' : 'idle'}>
+            {link ? (
+              <button type="button" onClick={() => follow(link)}>
+                <Painted text={text} /> <ArrowRight size={13} aria-hidden />
+              </button>
+            ) : (
+              <Painted text={text} />
+            )}
+            {words.map((word) => (
+              <small key={word.text}>
+                <Painted text={word.text} />
+              </small>
+            ))}
+          </li>
+        ))}
+      </ol>
+    </div>
+  ));
+}
+
+/** A tree as a list, each link with the words about it: a phone has no room for a level each. */
+const linksOf = (branch: Branch): Branch[] => [
+  { ...branch, children: branch.children.filter(({ link }) => !link) },
+  ...branch.children.filter(({ link }) => link).flatMap(linksOf),
+];

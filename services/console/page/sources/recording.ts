@@ -1,0 +1,69 @@
+import { decodeRecording, encodeRecording, type RecordingEntry } from '../../../../libs/engine/recording.ts';
+import { keyOf } from '../../../cli/records/entry.ts';
+import type { Address, Cluster } from '../../model/answers.ts';
+import { clusterAt, emptyPast, type Past, pastWith } from '../../model/past.ts';
+import { gonePicture, hasMembers, pictureOf } from '../../model/picture.ts';
+import type { Source } from './source.ts';
+
+/** Put in when the page is built. */
+declare const QUORATE_VERSION: string;
+
+/** A recording, read in the browser alone. Throws RECORDING_REFUSED. */
+export async function openRecording(file: File): Promise<{ source: Source; addresses: Address[] }> {
+  const { header, decisions, events } = decodeRecording(new Uint8Array(await file.arrayBuffer()));
+  const entries: RecordingEntry[] = [
+    ...events.map((event) => ({ event })),
+    ...decisions.map((decision) => ({ decision })),
+  ];
+  const byKey = Map.groupBy(entries, keyOf);
+  const keys =
+    header.keys.length === 1 ? header.keys : header.keys.filter((key) => hasMembers(key.split('/')[0] ?? ''));
+  const changed = keys.map((key): Cluster => {
+    const last = clusterAt(pastWith(emptyPast(key), byKey.get(key) ?? []), Number.POSITIVE_INFINITY);
+    return { kube: header.kube, key, picture: last ? pictureOf(last) : gonePicture, backups: [] };
+  });
+  const source: Source = {
+    file: file.name,
+    async *clusters() {
+      yield { changed, gone: [], troubles: [] };
+    },
+    async *records({ key }) {
+      yield { entries: byKey.get(key) ?? [], isWhole: true };
+    },
+  };
+  return { source, addresses: changed };
+}
+
+/** The recording that `quorate ui --from` has put into the page, if it has. */
+export function ownRecording(): File | undefined {
+  const text = document.getElementById('recording')?.textContent;
+  return text
+    ? new File([Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0))], 'Recording')
+    : undefined;
+}
+
+/** Has the browser save the records of a cluster, as `quorate events --export` writes them. */
+export async function saveRecording({ kube, key }: Address, { records, timesMs }: Past): Promise<void> {
+  const now = new Date().toISOString();
+  const keptSince = timesMs[0] === undefined ? null : new Date(timesMs[0]).toISOString();
+  const header = {
+    kube,
+    keys: [key],
+    since: null,
+    until: now,
+    exportedAt: now,
+    quorateVersion: QUORATE_VERSION,
+    keptSince,
+  };
+  const lines: string[] = [];
+  for await (const line of encodeRecording(header, records)) lines.push(line);
+  const packed = await new Response(
+    new Blob(lines).stream().pipeThrough(new CompressionStream('gzip')),
+  ).blob();
+  const link = Object.assign(document.createElement('a'), {
+    href: URL.createObjectURL(packed),
+    download: `${key.split('/').at(-1)}.quorate`,
+  });
+  link.click();
+  URL.revokeObjectURL(link.href);
+}

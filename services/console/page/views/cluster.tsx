@@ -1,0 +1,112 @@
+import { Anchor, Button, Group, Tabs, Text, Title } from '@mantine/core';
+import { useDocumentTitle } from '@mantine/hooks';
+import { Activity, Download, History, PencilLine } from 'lucide-react';
+import { useState } from 'react';
+import type { Address, Cluster } from '../../model/answers.ts';
+import { gonePicture } from '../../model/picture.ts';
+import { Failure } from '../parts/failure.tsx';
+import { Waiting } from '../parts/panel.tsx';
+import { NeedBadge } from '../parts/tone.tsx';
+import { goTo, linkTo, type View } from '../route.ts';
+import { useRecords } from '../sources/follow.ts';
+import { saveRecording } from '../sources/recording.ts';
+import type { Source } from '../sources/source.ts';
+import { NextView } from './next.tsx';
+import { NowView } from './now.tsx';
+import { type Cursor, cursorAt, ThenView } from './then.tsx';
+
+interface ClusterProps {
+  source: Source;
+  address: Address;
+  view: View;
+  /** `undefined` where there is none any more: its records may still be there. */
+  cluster: Cluster | undefined;
+}
+
+/** One cluster: what is, what happened, and what would be. */
+export function ClusterView({ source, address, view, cluster }: ClusterProps) {
+  const { past, count, error } = useRecords(source, address);
+  const [cursor, setCursor] = useState<Cursor>();
+  const { picture = gonePicture, backups = [] } = cluster ?? {};
+  const [engine, namespace, name] = address.key.split('/');
+  const isLive = source.file === undefined;
+  useDocumentTitle(`${name}: ${picture.need.word} · Quorate`);
+  const unread =
+    error === undefined ? (
+      <Waiting>Reading its records{count > 0 && `: ${count.toLocaleString('en')}`}</Waiting>
+    ) : (
+      <Failure error={error} />
+    );
+  const lookBack = (moment: number) => {
+    if (past) setCursor(cursorAt(past, moment));
+    goTo(address, 'then');
+  };
+  return (
+    <>
+      <div>
+        <Text size="sm" c="dimmed">
+          <Anchor href={linkTo()} inherit>
+            Clusters
+          </Anchor>{' '}
+          / {address.kube} / {namespace}
+        </Text>
+        <Group gap="4px 12px" mt={2}>
+          <Title order={1} size="h2" className="long">
+            {name}
+          </Title>
+          <NeedBadge need={picture.need} />
+          <Text size="sm" c="dimmed">
+            {engine} {picture.version}
+          </Text>
+          {isLive && past && (
+            <Button
+              ml="auto"
+              size="xs"
+              variant="default"
+              leftSection={<Download size={14} />}
+              onClick={() => void saveRecording(address, past)}
+            >
+              Export
+            </Button>
+          )}
+        </Group>
+      </div>
+      <Tabs value={view} onChange={(next) => goTo(address, next as View)} keepMounted={false}>
+        <Tabs.List mb="md">
+          <Tabs.Tab value="now" leftSection={<Activity size={16} />}>
+            {isLive ? 'Now' : 'At its end'}
+          </Tabs.Tab>
+          <Tabs.Tab value="then" leftSection={<History size={16} />}>
+            Then
+          </Tabs.Tab>
+          {isLive && (
+            <Tabs.Tab value="next" leftSection={<PencilLine size={16} />}>
+              Next
+            </Tabs.Tab>
+          )}
+        </Tabs.List>
+        <Tabs.Panel value="now">
+          <NowView {...{ picture, backups, past, unread, lookBack }} />
+        </Tabs.Panel>
+        <Tabs.Panel value="then">
+          {past && error !== undefined && <div className="above">{unread}</div>}
+          {past ? <ThenView {...{ past, cursor, setCursor, isLive }} /> : unread}
+        </Tabs.Panel>
+        {/* An edit stays while its author looks at the other views. */}
+        {isLive && <NextPanel address={address} isShown={view === 'next'} />}
+      </Tabs>
+    </>
+  );
+}
+
+function NextPanel({ address, isShown }: { address: Address; isShown: boolean }) {
+  const [wasShown, setWasShown] = useState(false);
+  if (isShown && !wasShown) setWasShown(true);
+  return (
+    wasShown && (
+      <div role="tabpanel" aria-label="Next" hidden={!isShown}>
+        <NextView address={address} />
+      </div>
+    )
+  );
+}

@@ -1,0 +1,102 @@
+import { Drawer, Stack, Table } from '@mantine/core';
+import { type ReactNode, useState } from 'react';
+import type { KeptBackup } from '../../model/answers.ts';
+import type { Past } from '../../model/past.ts';
+import { backupConditions, type Picture } from '../../model/picture.ts';
+import type { About } from '../../model/why.ts';
+import { BlockedNote, Conditions } from '../parts/conditions.tsx';
+import { Members } from '../parts/members.tsx';
+import { Panel, Quiet } from '../parts/panel.tsx';
+import { Story } from '../parts/story.tsx';
+import { MarginMeter } from '../parts/tone.tsx';
+import { Why } from '../parts/why.tsx';
+
+interface NowProps {
+  picture: Picture;
+  backups: readonly KeptBackup[];
+  past: Past | undefined;
+  /** What stands for the records while there are none. */
+  unread: ReactNode;
+  lookBack(moment: number): void;
+}
+
+const mostBackups = 5;
+
+/** A cluster as it is. */
+export function NowView({ picture, backups, past, unread, lookBack }: NowProps) {
+  const [about, setAbout] = useState<About>();
+  const { members, margin, conditions, blocked } = picture;
+  const ofBackups = conditions.filter(({ type }) => backupConditions.includes(type));
+  const askCondition = (condition: string) => setAbout({ condition });
+  const last = (past?.records.length ?? 0) - 1;
+  return (
+    <Stack>
+      {blocked && <BlockedNote blocked={blocked} />}
+      <div className="columns">
+        <Stack miw={0}>
+          <Panel title="Members" aside={<MarginMeter margin={margin} />}>
+            <Members members={members} ask={(object) => setAbout({ object })} />
+          </Panel>
+          <Panel title="Lately">
+            {past ? (
+              <Story past={past} moment={last} around={[6, 0]} isMarked={false} go={lookBack} />
+            ) : (
+              unread
+            )}
+          </Panel>
+        </Stack>
+        <Stack miw={0}>
+          <Panel title="Conditions">
+            <Conditions
+              conditions={conditions.filter((each) => !ofBackups.includes(each))}
+              ask={askCondition}
+            />
+            {conditions.length === 0 && <Quiet>There are none.</Quiet>}
+          </Panel>
+          <Panel title="Backups">
+            <Conditions conditions={ofBackups} ask={askCondition} />
+            {!ofBackups.some(({ type }) => type === 'RestoreProven') && (
+              <Quiet>
+                {ofBackups.length + backups.length === 0
+                  ? 'No backup is known.'
+                  : 'No restore was proven. The field backup.drill asks for that.'}
+              </Quiet>
+            )}
+            {backups.length > 0 && (
+              <Table
+                mt="xs"
+                fz="xs"
+                horizontalSpacing={4}
+                className="long"
+                data={{
+                  head: ['Backup', 'State', 'Size', 'Time (UTC)'],
+                  body: backups
+                    .slice(0, mostBackups)
+                    .map(({ name, state, size, time }) => [
+                      name,
+                      state,
+                      size,
+                      time.slice(0, 16).replace('T', ' '),
+                    ]),
+                  ...(backups.length > mostBackups && {
+                    caption: `and ${backups.length - mostBackups} older ones`,
+                  }),
+                }}
+              />
+            )}
+          </Panel>
+        </Stack>
+      </div>
+      <Drawer
+        opened={about !== undefined}
+        onClose={() => setAbout(undefined)}
+        position="right"
+        size="lg"
+        title={<span className="label">Why</span>}
+        closeButtonProps={{ 'aria-label': 'Close' }}
+      >
+        {about && (past ? <Why past={past} moment={last} about={about} go={lookBack} /> : unread)}
+      </Drawer>
+    </Stack>
+  );
+}

@@ -1,0 +1,151 @@
+import type { Bus } from '../../../libs/bus/bus.ts';
+import { engineOf } from '../../../libs/engines/index.ts';
+import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { type ConnectOptions, connectKube } from '../../../libs/kube/client.ts';
+import { parseKey } from '../../../libs/kube/key.ts';
+import { wait } from '../../../libs/service/backoff.ts';
+import { fieldManager } from '../../cli/foresee/edit.ts';
+import { type Foreseen, foreseeEdit } from '../../cli/foresee/foresee.ts';
+import type { Manifest } from '../../cli/foresee/manifest.ts';
+import { eachRecord, followRecords } from '../../cli/records/live.ts';
+import type { Address, Cluster, ClustersLine, Editable, RecordsLine } from '../model/answers.ts';
+import { applyEdit, type Editing, planEdit, resourceText } from './edits.ts';
+import type { Fleet } from './fleet.ts';
+import type { Api, Asked } from './http.ts';
+import type { User, Users } from './users.ts';
+
+/** What the console has to answer from. */
+export interface Sources {
+  fleet: Fleet;
+  users: Users;
+  /** `undefined` while there is none. */
+  bus(): Bus | undefined;
+  /** How a user reaches the API of a kube; `undefined` where there is no such kube. */
+  reach(kube: string, user: User): ConnectOptions | undefined;
+  /** Where this process cannot reach the members of a kube: who foresees in its place. */
+  foreseeThere?: ((kube: string) => ((manifest: Manifest) => Promise<Foreseen>) | undefined) | undefined;
+  mayApply: boolean;
+}
+
+/** How often what has changed is sent, in milliseconds. */
+const tickMs = 250;
+/** After so many ticks without news a line is sent all the same, or a proxy would end the stream. */
+const quietTicks = 40;
+
+const noRecords = 'NATS cannot be reached, so there are no records, and roles and margins may be old.';
+
+/** Each answer begins by asking who the user is, and what they may do. */
+export function apiOf(sources: Sources): Api {
+  return {
+    streams: { clusters: (asked) => clusters(sources, asked), records: (asked) => records(sources, asked) },
+    questions: {
+      resource: (asked) =>
+        editing(sources, asked, 'see', async (edited, user): Promise<Editable> => {
+          const readOnly = await whyReadOnly(sources, user, asked);
+          return { text: await resourceText(edited), ...(readOnly && { readOnly }) };
+        }),
+      // To look ahead is to ask the members, with their passwords. In another kube the console lends its own rights for that.
+      plan: (asked) => editing(sources, asked, 'edit', (edited) => planEdit(edited, asked.text)),
+      apply: (asked) =>
+        editing(sources, asked, 'edit', async (edited, user) => {
+          const readOnly = await whyReadOnly(sources, user, asked);
+          if (readOnly) throw new QuorateError('CONSOLE_REFUSED', readOnly);
+          await applyEdit(edited, asked.text, asked.digest);
+          return {};
+        }),
+    },
+  };
+}
+
+async function whyReadOnly({ mayApply }: Sources, user: User, address: Address): Promise<string | undefined> {
+  if (!mayApply) return 'this console was started without the right to apply';
+  return (await user.may('edit', address))
+    ? undefined
+    : 'Kubernetes gives you no right to change this cluster';
+}
+
+async function allowed({ users }: Sources, asked: Asked, what: 'see' | 'edit') {
+  const user = await users(asked.token);
+  const key = parseKey(asked.key);
+  const engine = key && engineOf(key.engine);
+  if (!key || !engine || !(await user.may('see', asked)) || !(await user.may(what, asked)))
+    throw new QuorateError('CONSOLE_REFUSED', `Kubernetes gives you no right to ${what} ${asked.key}`);
+  return { user, key, engine };
+}
+
+async function* clusters(
+  { fleet, users, bus }: Sources,
+  { token, signal }: Asked,
+): AsyncGenerator<ClustersLine> {
+  /** What the page has of each, and whether with its backups. */
+  let sent = new Map<string, readonly [Cluster, boolean]>();
+  let sentTroubles: string | undefined;
+  for (let quiet = 0; !signal.aborted; await wait(tickMs, signal)) {
+    const user = await users(token);
+    const visible: typeof sent = new Map();
+    // Rights are the same for all clusters of a kind in a namespace.
+    const scopes = Map.groupBy(fleet.clusters(), ([name]) => name.slice(0, name.lastIndexOf('/')));
+    for (const scope of scopes.values()) {
+      const first = scope[0]?.[1];
+      if (!first || !(await user.may('see', first))) continue;
+      const hasBackups =
+        scope.some(([, { backups }]) => backups.length > 0) && (await user.may('see backups', first));
+      for (const [name, cluster] of scope) visible.set(name, [cluster, hasBackups]);
+    }
+    const changed = [...visible].flatMap(([name, [cluster, hasBackups]]) => {
+      const [before, hadBackups] = sent.get(name) ?? [];
+      return before === cluster && hadBackups === hasBackups
+        ? []
+        : [hasBackups ? cluster : { ...cluster, backups: [] }];
+    });
+    const gone = [...sent.keys()].filter((name) => !visible.has(name));
+    const troubles = [...fleet.troubles().values(), ...(bus()?.connected() ? [] : [noRecords])];
+    if (changed.length + gone.length === 0 && troubles.join() === sentTroubles && ++quiet < quietTicks)
+      continue;
+    [sent, sentTroubles, quiet] = [visible, troubles.join(), 0];
+    yield { changed, gone, troubles };
+  }
+}
+
+/** The clocks of NATS and of this machine may differ by so much, in milliseconds. The page leaves out what comes twice. */
+const overlapMs = 30_000;
+
+async function* records(sources: Sources, asked: Asked): AsyncGenerator<RecordsLine> {
+  const { key } = await allowed(sources, asked, 'see');
+  const bus = sources.bus();
+  if (!bus) throw new QuorateError('BUS_UNREACHABLE', 'there are no records without it');
+  const { kube, signal } = asked;
+  const from = new Date(Date.now() - overlapMs);
+  yield* eachRecord(bus, { kube, key, signal });
+  const fresh: RecordsLine[] = [{ isWhole: true }];
+  let failure: unknown;
+  followRecords(bus, { kube, key, signal }, from, (entry) => fresh.push(entry)).catch((error) => {
+    failure = error;
+  });
+  for (let tick = 1; !signal.aborted; tick++) {
+    if (failure) throw failure;
+    await allowed(sources, asked, 'see');
+    if (tick % quietTicks === 0) fresh.push({ isWhole: true });
+    yield* fresh.splice(0);
+    await wait(tickMs, signal);
+  }
+}
+
+async function editing<Result>(
+  sources: Sources,
+  asked: Asked,
+  what: 'see' | 'edit',
+  work: (editing: Editing, user: User) => Promise<Result>,
+): Promise<Result> {
+  const { user, key, engine } = await allowed(sources, asked, what);
+  const reach = sources.reach(asked.kube, user);
+  if (!reach) throw new QuorateError('KUBE_REFUSED', `there is no kube ${asked.kube}`);
+  const [kube, dryKube] = [connectKube({ ...reach, fieldManager }), connectKube({ ...reach, dryRun: true })];
+  const here = (manifest: Manifest) =>
+    foreseeEdit({ kube, dryKube, now: Date.now, signal: asked.signal }, manifest);
+  try {
+    return await work({ engine, key, kube, foresee: sources.foreseeThere?.(asked.kube) ?? here }, user);
+  } finally {
+    await Promise.all([kube.close(), dryKube.close()]);
+  }
+}

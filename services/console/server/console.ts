@@ -1,0 +1,73 @@
+import { type Bus, connectBus } from '../../../libs/bus/bus.ts';
+import { connectKube } from '../../../libs/kube/client.ts';
+import { serveKubes } from '../../../libs/kube/registered/serve.ts';
+import { natsAccess } from '../../../libs/service/access.ts';
+import { natsSettings, readConfig } from '../../../libs/service/config.ts';
+import type { Log } from '../../../libs/service/log.ts';
+import type { Place } from '../../cli/follow/place.ts';
+import { apiOf, type Sources } from './api.ts';
+import { createFleet } from './fleet.ts';
+import { serveConsole } from './http.ts';
+import { readPage } from './page.ts';
+import { kubernetesUsers, owner } from './users.ts';
+
+export interface ConsoleOptions extends Pick<Sources, 'mayApply' | 'foreseeThere'> {
+  place: Place;
+  /** Where the Secrets are that register more kubes. */
+  kubesNamespace: string | undefined;
+  /** That of its one user, on this machine. Without it, it listens for everybody, and each brings a token of Kubernetes. */
+  token: string | undefined;
+  port: number;
+  /** Told the port, once the page can be opened. */
+  listening(port: number): void;
+  log: Log;
+  signal: AbortSignal;
+}
+
+/** Runs the console until the signal is aborted. Throws where the clusters at home cannot be listed, or the port cannot be had. */
+export async function runConsole(options: ConsoleOptions): Promise<void> {
+  const { place, kubesNamespace, token, port, log } = options;
+  const { kube: id, kubeconfigPath, namespaces, natsUrl } = place;
+  const stop = new AbortController();
+  const signal = AbortSignal.any([options.signal, stop.signal]);
+  const home = connectKube({ id, kubeconfigPath, namespaces });
+  const fleet = createFleet(natsUrl);
+  const kubeconfigs = new Map<string, string>();
+  const present = new Map<string, typeof home>();
+  let bus: Bus | undefined;
+  const api = apiOf({
+    ...options,
+    fleet,
+    bus: () => bus,
+    users:
+      token === undefined
+        ? kubernetesUsers(id, (own) => connectKube({ id, kubeconfigPath, token: own }))
+        : owner(token, home),
+    reach(kube, user) {
+      if (kube === id) return { id, kubeconfigPath, token: user.token };
+      const kubeconfig = kubeconfigs.get(kube);
+      return kubeconfig !== undefined && present.has(kube) ? { id: kube, kubeconfig } : undefined;
+    },
+  });
+  // What Kubernetes knows is shown while NATS is away, too.
+  const reachBus = async () => {
+    if (natsUrl === undefined) return;
+    const access = { ...natsAccess(readConfig(natsSettings)), url: natsUrl };
+    bus = await connectBus({ ...access, name: 'quorate console', streams: 'as they are', log, signal });
+  };
+  const serve = async () => {
+    const page = await readPage();
+    options.listening(await serveConsole({ page, api, port, isLocal: token !== undefined, log, signal }));
+  };
+  const follow = () =>
+    serveKubes({
+      ...{ home, namespace: kubesNamespace, present, serve: fleet.follow, log, signal },
+      connect(registration) {
+        kubeconfigs.set(registration.id, registration.kubeconfig);
+        return connectKube({ ...registration, namespaces });
+      },
+    });
+  await Promise.all([reachBus, serve, follow].map((part) => part().catch((error) => stop.abort(error))));
+  await Promise.all([home.close(), bus?.connected() && bus.close()]);
+  if (!options.signal.aborted) throw stop.signal.reason;
+}

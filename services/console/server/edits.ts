@@ -1,0 +1,116 @@
+import { createHmac, randomBytes } from 'node:crypto';
+import { stringify } from 'yaml';
+import type { Engine } from '../../../libs/engine/contract.ts';
+import { withoutSecrets } from '../../../libs/engine/quoted-secrets.ts';
+import { redact, unredact } from '../../../libs/engine/secrets.ts';
+import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { resourceTypeOf } from '../../../libs/kube/definition.ts';
+import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
+import type { Kube } from '../../../libs/kube/kube.ts';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { applyAsForeseen } from '../../cli/foresee/as-foreseen.ts';
+import { ownOf } from '../../cli/foresee/edit.ts';
+import type { Foreseen } from '../../cli/foresee/foresee.ts';
+import { type Manifest, parseManifests } from '../../cli/foresee/manifest.ts';
+import { forecastLines } from '../../cli/show/forecast.ts';
+import { plain } from '../../cli/show/paint.ts';
+import type { Planned } from '../model/answers.ts';
+
+/** Edits of a resource whose secrets the page never has: it gets tokens, and the secrets are put back here. */
+
+/** One cluster, and how a user reaches it. */
+export interface Editing {
+  engine: Engine;
+  key: ClusterKey;
+  kube: Kube;
+  foresee(manifest: Manifest): Promise<Foreseen>;
+}
+
+const digestKey = randomBytes(32).toString('hex');
+
+/** What a person writes of the resource, as YAML. */
+export async function resourceText(editing: Editing): Promise<string> {
+  const present = redact(await presentOf(editing), digestKey);
+  const {
+    apiVersion,
+    kind,
+    metadata: { name, namespace, labels },
+    spec = {},
+  } = present;
+  const annotations = ownOf(present);
+  const metadata = { name, namespace, labels, ...(Object.keys(annotations).length > 0 && { annotations }) };
+  return stringify({ apiVersion, kind, metadata, spec }, { lineWidth: 0 });
+}
+
+/** What the edit would do. Throws MANIFEST_INVALID, and what `quorate plan` does. */
+export function planEdit(editing: Editing, text: string): Promise<Planned> {
+  return withEdit(editing, text, async (manifest, hide) => {
+    const foreseen = await editing.foresee(manifest);
+    const told = JSON.stringify(
+      { ...foreseen, changes: foreseen.changes.map(hiddenChange) },
+      (field, value) => (quoting.includes(field) && typeof value === 'string' ? hide(value) : value),
+    );
+    return { foreseen: JSON.parse(told) as Foreseen, digest: digestOf(foreseen) };
+  });
+}
+
+/** The texts of a plan that may quote what the API or a container has said. */
+const quoting = ['message', 'why', 'evidence'];
+
+/** Applies the edit, if it would still do what was shown. Throws PLAN_OUTDATED. */
+export function applyEdit(editing: Editing, text: string, digest: string): Promise<void> {
+  return withEdit(editing, text, async (manifest) => {
+    const foresee = () => editing.foresee(manifest);
+    const shown = await foresee();
+    if (digestOf(shown) !== digest) throw new QuorateError('PLAN_OUTDATED', shown.key);
+    if (shown.forecast.end === 'blocked') throw new QuorateError('PLAN_BLOCKED', shown.key);
+    await applyAsForeseen(editing.kube, foresee, manifest, shown);
+  });
+}
+
+const digestOf = (foreseen: Foreseen): string =>
+  createHmac('sha256', digestKey).update(forecastLines(foreseen, plain).join('\n')).digest('hex');
+
+/** A secret is known by its place. Of a change that is only in its path, so all that changes in a list of variables is hidden. */
+function hiddenChange({ path, before, after }: Foreseen['changes'][number]): object {
+  const isOfVariable = path.some((name) => /^env$|Env$/.test(name));
+  if (!isOfVariable) return { path, ...redact({ before, after }, digestKey) };
+  const hidden = (value: unknown) =>
+    value === undefined ? undefined : redact({ env: [{ value }] }, digestKey).env[0]?.value;
+  return { path, before: hidden(before), after: hidden(after) };
+}
+
+async function withEdit<Result>(
+  editing: Editing,
+  text: string,
+  work: (manifest: Manifest, hide: (text: string) => string) => Promise<Result>,
+): Promise<Result> {
+  const { engine, key } = editing;
+  const {
+    manifests: [written, ...more],
+    others,
+  } = parseManifests(text, 'the edit', key.namespace, [engine]);
+  // Rights were asked for this cluster alone.
+  if (!written || more.length + others.length > 0 || formatKey(written.key) !== formatKey(key))
+    throw new QuorateError('MANIFEST_INVALID', `the edit must be of ${formatKey(key)}, and of nothing else`);
+  const present = await presentOf(editing);
+  const object = unredact(written.object, present, digestKey);
+  if (/\(secret [0-9a-f]{4}-[0-9a-f]{16}\)/.test(JSON.stringify(object)))
+    throw new QuorateError(
+      'MANIFEST_INVALID',
+      'it has a token that stands for no secret in that place; load the resource again',
+    );
+  const hide = (words: string) => withoutSecrets(words, present, [key.namespace, key.name]);
+  try {
+    return await work({ ...written, object }, hide);
+  } catch (error) {
+    if (error instanceof Error) error.message = hide(error.message);
+    throw error;
+  }
+}
+
+async function presentOf({ kube, engine, key }: Editing): Promise<KubeObject> {
+  const present = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
+  if (!present) throw new QuorateError('KUBE_REFUSED', `there is no ${formatKey(key)}`);
+  return present;
+}

@@ -1,0 +1,145 @@
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { gzipSync } from 'node:zlib';
+import { z } from 'zod';
+import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
+import type { Log } from '../../../libs/service/log.ts';
+import type { Refusal } from '../model/answers.ts';
+
+/**
+ * The console's HTTP. `/` is the page, which holds no data. All else is a POST of JSON with a bearer token, and there are no
+ * cookies: so no other site can ask in the name of a user.
+ */
+
+const question = z.object({
+  kube: z.string().default(''),
+  key: z.string().default(''),
+  text: z.string().default(''),
+  digest: z.string().default(''),
+});
+
+/** The signal is aborted when the answer is complete, or nobody waits for it any more. */
+export type Asked = z.infer<typeof question> & { token: string; signal: AbortSignal };
+
+/** By the name after `/api/`. */
+export interface Api {
+  questions: Record<string, (asked: Asked) => Promise<object>>;
+  /** Answered by a line of JSON for each value, as they come. */
+  streams: Record<string, (asked: Asked) => AsyncIterable<object>>;
+}
+
+export interface HttpOptions {
+  page: string;
+  /** `undefined` where there is only the page, for recordings. */
+  api: Api | undefined;
+  port: number;
+  /** It listens for this machine alone, and answers to no other name: a site could lead its own name here. */
+  isLocal: boolean;
+  log: Log;
+  signal: AbortSignal;
+}
+
+const mostBodyBytes = 256 * 1024;
+
+const always = {
+  'cache-control': 'no-store',
+  // The page itself says the rest, so that it holds for a file too.
+  'content-security-policy': "frame-ancestors 'none'",
+  'cross-origin-opener-policy': 'same-origin',
+  'cross-origin-resource-policy': 'same-origin',
+  'referrer-policy': 'same-origin',
+  'x-content-type-options': 'nosniff',
+};
+
+/** Listens until the signal is aborted, and returns the port. Throws CONFIG_INVALID where that cannot be had. */
+export async function serveConsole(options: HttpOptions): Promise<number> {
+  const { page, port, isLocal, log, signal } = options;
+  const packed = gzipSync(page);
+  const server = createServer((request, response) => {
+    response.setHeaders(new Map(Object.entries(always)));
+    const ended = new AbortController();
+    response.once('close', () => ended.abort());
+    answer({ ...options, signal: ended.signal }, packed, request, response).catch((error) => {
+      if (ended.signal.aborted) return;
+      if (!(error instanceof QuorateError))
+        log.error({ reason: messageOf(error) }, 'the console could not answer');
+      refuse(response, error);
+    });
+  });
+  try {
+    await once(server.listen({ port, ...(isLocal && { host: '127.0.0.1' }) }), 'listening');
+  } catch (error) {
+    throw new QuorateError('CONFIG_INVALID', `the port of the console: ${messageOf(error)}`);
+  }
+  signal.addEventListener('abort', () => server.close().closeAllConnections(), { once: true });
+  return (server.address() as AddressInfo).port;
+}
+
+async function answer(
+  { page, api, isLocal, signal }: HttpOptions,
+  packed: Buffer,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const { method, url = '', headers } = request;
+  const { host = '', origin, authorization = '' } = headers;
+  if (isLocal && !/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host))
+    throw new QuorateError('CONSOLE_REFUSED', 'it answers to 127.0.0.1 and localhost alone');
+  if (method === 'GET' && url.split('?')[0] === '/') {
+    const isPacked = /\bgzip\b/.test(String(headers['accept-encoding']));
+    response.writeHead(200, {
+      'content-type': 'text/html; charset=utf-8',
+      ...(isPacked && { 'content-encoding': 'gzip' }),
+    });
+    return void response.end(isPacked ? packed : page);
+  }
+  const named = <Value>(table: Record<string, Value> = {}) =>
+    Object.entries(table).find(([name]) => url === `/api/${name}`)?.[1];
+  const [ask, stream] = [named(api?.questions), named(api?.streams)];
+  if (method !== 'POST' || !(ask || stream)) return void response.writeHead(404).end();
+  if (origin !== undefined && URL.parse(origin)?.host !== host)
+    throw new QuorateError('CONSOLE_REFUSED', 'another site asks');
+  const token = /^Bearer ([\x21-\x7e]+)$/.exec(authorization)?.[1];
+  if (token === undefined) throw new QuorateError('CONSOLE_UNKNOWN_USER', 'there is no token');
+  const asked = { ...(await questionOf(request)), token, signal };
+  if (ask) return send(response, 200, await ask(asked));
+  for await (const line of stream?.(asked) ?? []) {
+    if (!response.headersSent)
+      response.writeHead(200, { 'content-type': 'application/x-ndjson', 'x-accel-buffering': 'no' });
+    if (!response.write(`${JSON.stringify(line)}\n`)) await once(response, 'drain', { signal });
+  }
+  response.end();
+}
+
+async function questionOf(request: IncomingMessage): Promise<z.infer<typeof question>> {
+  let body = '';
+  for await (const chunk of request.setEncoding('utf8')) {
+    body += chunk;
+    if (body.length > mostBodyBytes) throw new QuorateError('CONSOLE_REFUSED', 'the request is too long');
+  }
+  try {
+    return question.parse(JSON.parse(body));
+  } catch {
+    // The parser would quote it.
+    throw new QuorateError('CONSOLE_REFUSED', 'the request is none that the page makes');
+  }
+}
+
+const statuses: Record<string, number> = { CONSOLE_UNKNOWN_USER: 401, CONSOLE_REFUSED: 403 };
+
+/** A stream that has begun only ends: the page asks again, and is told why then. */
+function refuse(response: ServerResponse, error: unknown): void {
+  if (response.headersSent) return void response.end();
+  const known = error instanceof QuorateError ? error : undefined;
+  const { code = 'UNEXPECTED', message = 'the console has failed', help = 'Its log says why.' } = known ?? {};
+  send(response, statuses[code] ?? (!known ? 500 : known.retryable ? 503 : 422), {
+    code,
+    message,
+    help,
+  } satisfies Refusal);
+}
+
+function send(response: ServerResponse, status: number, body: object): void {
+  response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
+}

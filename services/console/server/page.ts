@@ -1,0 +1,32 @@
+import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { cacheFolder } from '../../cli/cache.ts';
+
+/** Where the image has the page. A checkout has none. */
+const built = join(import.meta.dirname, '../page.html');
+
+const stateOf = (sources: string[]): string =>
+  sources.map((path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs).join();
+
+/** The page: one file of HTML with all that it needs. In a checkout it is built when one of its sources has changed. */
+export async function readPage(): Promise<string> {
+  if (existsSync(built)) return readFileSync(built, 'utf8');
+  const cached = join(cacheFolder('console'), 'page.json');
+  if (existsSync(cached)) {
+    const { html, sources, state } = JSON.parse(readFileSync(cached, 'utf8'));
+    if (stateOf(sources) === state) return html;
+  }
+  const { buildPage } = await import('./build.ts');
+  const { html, sources } = await buildPage();
+  mkdirSync(dirname(cached), { recursive: true });
+  writeFileSync(`${cached}.${process.pid}`, JSON.stringify({ html, sources, state: stateOf(sources) }));
+  renameSync(`${cached}.${process.pid}`, cached);
+  return html;
+}
+
+/** The page with a recording in it, which it shows when it is opened. */
+export const withRecording = (page: string, recording: Buffer): string =>
+  page.replace(
+    '<body>',
+    () => `<body><script id="recording" type="text/plain">${recording.toString('base64')}</script>`,
+  );

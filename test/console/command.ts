@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after } from 'node:test';
+import { promisify } from 'node:util';
+import { endChild, hasEnded } from '../child.ts';
+import { until } from '../wait.ts';
+import { limitMs } from './browser.ts';
+
+const cli = join(import.meta.dirname, '../../services/cli/main.ts');
+
+/** For the files of a test file. It is the home of the commands, too, so they find no kubeconfig by themselves. */
+export const folder = mkdtempSync(join(tmpdir(), 'quorate-console-'));
+after(() => rmSync(folder, { recursive: true, force: true }));
+
+type Settings = Record<string, string>;
+
+const within = (settings: Settings) => ({ cwd: folder, env: { PATH: process.env['PATH'], HOME: folder, ...settings } });
+
+/** What a command prints. */
+export const quorate = async (args: string[], settings: Settings = {}): Promise<string> =>
+  (await promisify(execFile)(process.execPath, [cli, ...args], within(settings))).stdout;
+
+export interface Ui {
+  /** As it has printed it. */
+  address: string;
+  /** Ends it as Ctrl-C does, and returns its exit code. */
+  stop(): Promise<number | null>;
+}
+
+/** Runs `quorate ui` until it is stopped. */
+export async function startUi(args: string[], settings: Settings): Promise<Ui> {
+  const child = spawn(process.execPath, [cli, 'ui', ...args], within(settings));
+  process.once('exit', () => child.kill());
+  let said = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (chunk) => {
+      said += chunk;
+    });
+  const address = await until(
+    'it says where the console is',
+    () => {
+      assert.ok(!hasEnded(child), said);
+      return /^The console is at (\S+)\n/m.exec(said)?.[1];
+    },
+    limitMs,
+  );
+  return {
+    address,
+    async stop() {
+      await endChild(child, 'SIGINT');
+      return child.exitCode;
+    },
+  };
+}
