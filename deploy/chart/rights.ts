@@ -1,6 +1,6 @@
 import type { Engine } from '../../libs/engine/contract.ts';
 import { definitionsOf } from '../../libs/engine/definitions.ts';
-import type { ResourceType } from '../../libs/kube/object.ts';
+import { type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import { backupResource } from '../../libs/members/backup/resource.ts';
 import { restoreResource } from '../../libs/members/restore/resource.ts';
 
@@ -49,6 +49,7 @@ const template = (name: string, rules: Rule[]): string =>
 export function rightsTemplates(engines: readonly Engine[]): string {
   const kinds = engines.map(({ resource }) => resource);
   const copied = engines.filter(({ copying }) => copying !== undefined).map(({ resource }) => resource);
+  const shown = [...engines.filter(({ roles }) => roles !== undefined).map(({ resource }) => resource), backupResource];
   const made = [...copied, backupResource, restoreResource];
   const owned: ResourceType[] = engines.flatMap((engine) => engine.owned);
   const definitions = definitionsOf(engines);
@@ -101,6 +102,7 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         why: 'To tell why an issuer makes none.',
       },
     ]),
+    template('console.engineRules', rulesFor([...shown, resourceTypes.pod], ['list', 'watch'])),
     template('observer.engineRules', [...rulesFor(kinds, ['get']), ...rulesFor(kinds, ['patch'], '/status')]),
   ].join('');
 }

@@ -2,17 +2,18 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, cpSync, globSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { installPage } from './console.ts';
 import { user } from './system.ts';
 
 const repository = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
 export const services = ['watcher', 'worker', 'observer'];
 
-const programs = [...services, 'backup', 'cli'];
+const programs = [...services, 'backup', 'cli', 'console'];
 /** What of the project the services and the command line consist of. */
 const sources = ['package.json', 'LICENSE', 'libs', ...programs.map((name) => `services/${name}`)];
 /** What lies among it for tests alone, or for the machines of those who try Quorate out. */
-const notOurs = /^services\/cli\/(processes|toolchain)(\/|$)|\/(testing|sandbox)(\/|$)|\.test\.ts$/;
+const notOurs = /^services\/(cli\/(processes|toolchain)|console\/page)(\/|$)|\/(testing|sandbox)(\/|$)|\.test\.ts$/;
 /** Files of packages that no program reads: declarations, maps, documentation. */
 const notRun = ['**/*.d.ts', '**/*.d.mts', '**/*.d.cts', '**/*.map', '**/*.md', '**/*.markdown'];
 
@@ -26,6 +27,7 @@ export function installApp(root: string): void {
       filter: (path) => !notOurs.test(path.slice(repository.length + 1)),
     });
   }
+  installPage(repository, app);
   installPackages(app);
   compile(root);
   // Whoever builds it may keep files to himself; the user of the image is another.

@@ -80,14 +80,19 @@ export async function* encodeRecording(
 /** Reads a whole recording. Throws RECORDING_REFUSED: it is no recording, or not as it was written. */
 export function decodeRecording(file: Uint8Array): Recording {
   const lines = linesOf(file);
+  const hash = createHash('sha256');
+  for (const line of lines.slice(0, -1)) hash.update(`${line}\n`);
+  return decodeLines(lines, hash.digest('hex'));
+}
+
+/** The same of its lines and the SHA-256 of all but the last, for who has faster means to get at these. */
+export function decodeLines(lines: readonly string[], checksum: string): Recording {
   const header = headerOf(lines[0]);
   const footer = footerSchema.safeParse(jsonOf(lines.at(-1), lines.length));
   if (lines.length < 2 || !footer.success)
     throw refused(`it is cut off after line ${lines.length}: its last line is missing`);
-  const hash = createHash('sha256');
-  for (const line of lines.slice(0, -1)) hash.update(`${line}\n`);
   const { sha256, ...counts } = footer.data.end;
-  if (hash.digest('hex') !== sha256)
+  if (checksum !== sha256)
     throw refused('its content is not what was written: the checksum differs');
   const recording: Recording = { header, decisions: [], events: [] };
   for (const [index, text] of lines.slice(1, -1).entries()) addEntry(recording, text, index + 2);

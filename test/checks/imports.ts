@@ -53,7 +53,7 @@ const mayImport: Record<string, string[]> = {
   'services/console/page': ['libs', 'services/console/model', ...toldByBoth],
   'services/console/model': ['libs', ...toldByBoth],
   'services/console': ['libs', 'services/cli/cache.ts', ...toldByBoth],
-  deploy: ['libs', 'services/cli/toolchain', 'services/watcher/settings.ts', 'services/worker/settings.ts'],
+  deploy: ['libs', 'services/cli/toolchain', ...['watcher', 'worker', 'console'].map((name) => `services/${name}/settings.ts`)],
   test: ['libs', 'services', 'deploy'],
 };
 

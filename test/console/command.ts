@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after } from 'node:test';
 import { promisify } from 'node:util';
-import { endChild, hasEnded } from '../child.ts';
+import { bound, endChild, hasEnded } from '../child.ts';
 import { until } from '../wait.ts';
 import { limitMs } from './browser.ts';
 
@@ -32,8 +32,8 @@ export interface Ui {
 
 /** Runs `quorate ui` until it is stopped. */
 export async function startUi(args: string[], settings: Settings): Promise<Ui> {
-  const child = spawn(process.execPath, [cli, 'ui', ...args], within(settings));
-  process.once('exit', () => child.kill());
+  const [program = '', ...rest] = [...bound, process.execPath, cli, 'ui', ...args];
+  const child = spawn(program, rest, within(settings));
   let said = '';
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (chunk) => {

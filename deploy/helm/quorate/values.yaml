@@ -110,6 +110,25 @@ observer:
       cpu: "1"
       memory: 512Mi
 
+# The console as a service, for all who have a token of Kubernetes (docs/console.md).
+console:
+  # Whether to run it. Only then it has any rights.
+  enabled: false
+  # Whether users may apply edits, with their own rights.
+  allowApply: false
+  # Whose pods may reach it, e.g. those of an ingress controller.
+  fromNamespaces: []
+  # What the container asks for, and the most it gets.
+  resources:
+    # What the scheduler reserves.
+    requests:
+      cpu: 50m
+      memory: 192Mi
+    # Above the memory it is restarted, above the CPU slowed down.
+    limits:
+      cpu: "1"
+      memory: 512Mi
+
 # NATS with JetStream: the message bus.
 nats:
   # URLs of an existing NATS, separated by commas, without credentials: `nats://…`, or `tls://…` for

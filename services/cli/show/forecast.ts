@@ -17,10 +17,7 @@ export function forecastLines(foreseen: Foreseen, paint: Paint): string[] {
       .map(({ path, before, after }) => `${path.join('.')} ${told(before)} → ${told(after)}`)
       .join(', '),
   };
-  const narrowest = steps.reduce<ForecastStep | undefined>(
-    (least, step) => (spareIn(step) < spareIn(least) ? step : least),
-    undefined,
-  );
+  const narrowest = narrowestOf(forecast);
   const endWord =
     end === 'blocked' ? paint('red', 'Blocked') : end === 'rests' ? 'At the end' : 'Left unfinished';
   return [
@@ -28,12 +25,21 @@ export function forecastLines(foreseen: Foreseen, paint: Paint): string[] {
     ...(margin ? [`Now: ${marginText(margin)}`] : []),
     ...notes.map((note) => `${paint('yellow', 'Note')}: ${note}`),
     ...(steps.length > 0 ? ['', ...stepLines(steps, paint), ''] : ['No step would be taken.']),
-    ...(narrowest?.margin && margin && spareOf(narrowest.margin) < spareOf(margin)
+    ...(narrowest?.margin
       ? [`Narrowest: ${marginText(narrowest.margin)}, from step ${steps.indexOf(narrowest) + 1} on`]
       : []),
     `${endWord}: ${reason}: ${message}${marginAtEnd ? `; ${marginText(marginAtEnd)}` : ''}`,
     ...(blocked ? blockedLines(blocked).map((line) => `  ${line}`) : []),
   ];
+}
+
+/** The first step at which the fewest members can be lost, where that is fewer than now. */
+export function narrowestOf({ steps, margin }: Foreseen['forecast']): ForecastStep | undefined {
+  const narrowest = steps.reduce<ForecastStep | undefined>(
+    (least, step) => (spareIn(step) < spareIn(least) ? step : least),
+    undefined,
+  );
+  return margin && spareIn(narrowest) < spareOf(margin) ? narrowest : undefined;
 }
 
 const spareIn = (step: ForecastStep | undefined): number =>

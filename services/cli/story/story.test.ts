@@ -37,7 +37,8 @@ const snapshot = (name: string) => join(import.meta.dirname, `testing/pod-replac
 
 /** The snapshots are made anew by `npx node --test --test-update-snapshots`; then read what changed. */
 test('the story of a recording reads as it did, without a server, a colour or a width', async (context) => {
-  context.assert.fileSnapshot(await printed('events'), snapshot('events'), asIs);
+  context.assert.fileSnapshot(await printed('events'), snapshot('facts'), asIs);
+  context.assert.fileSnapshot(await printed('events', '-v'), snapshot('events'), asIs);
 });
 
 test('why a pod is there reads as it did', async (context) => {

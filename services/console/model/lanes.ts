@@ -27,23 +27,20 @@ export interface Span {
   untilMs: number;
 }
 
-/** The marks in a span of time, on each lane at most one for every `stepMs`. */
+/** The marks in a span of time, lane by lane. Those within `stepMs` after the first of them are one. */
 export function marksIn(past: Past, { fromMs, untilMs }: Span, stepMs: number): Mark[] {
-  const slots = { changes: new Map(), passes: new Map(), steps: new Map() } as Record<
-    string,
-    Map<number, Mark>
-  >;
+  const found: Record<Mark['lane'], Mark[]> = { status: [], changes: [], passes: [], steps: [] };
   const last = momentAt(past, untilMs);
   for (let moment = momentAt(past, fromMs) + 1; moment <= last; moment++) {
     for (const mark of marksOf(past, moment)) {
-      const slot = Math.floor(mark.timeMs / stepMs);
-      const present = slots[mark.lane]?.get(slot);
-      const kept = present && notability(present) >= notability(mark) ? present : mark;
-      kept.count = (present?.count ?? 0) + 1;
-      slots[mark.lane]?.set(slot, kept);
+      const lane = found[mark.lane];
+      const before = lane.at(-1);
+      if (!before || mark.timeMs - before.timeMs >= stepMs) lane.push(mark);
+      else if (notability(mark) <= notability(before)) before.count++;
+      else lane[lane.length - 1] = { ...mark, timeMs: before.timeMs, count: before.count + 1 };
     }
   }
-  return Object.values(slots).flatMap((lane) => [...lane.values()].sort((a, b) => a.timeMs - b.timeMs));
+  return Object.values(found).flat();
 }
 
 const notability = ({ tone }: Mark): number => (tone === 'idle' ? 0 : tones.length - tones.indexOf(tone));

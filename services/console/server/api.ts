@@ -99,7 +99,8 @@ async function* clusters(
         : [hasBackups ? cluster : { ...cluster, backups: [] }];
     });
     const gone = [...sent.keys()].filter((name) => !visible.has(name));
-    const troubles = [...fleet.troubles().values(), ...(bus()?.connected() ? [] : [noRecords])];
+    const troubles = bus()?.connected() ? [] : [noRecords];
+    for (const [kube, trouble] of fleet.troubles()) if (await user.mayKnow(kube)) troubles.push(trouble);
     if (changed.length + gone.length === 0 && troubles.join() === sentTroubles && ++quiet < quietTicks)
       continue;
     [sent, sentTroubles, quiet] = [visible, troubles.join(), 0];

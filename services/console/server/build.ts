@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { version } from '../../../libs/service/version.ts';
@@ -11,6 +10,8 @@ export async function buildPage(): Promise<{ html: string; sources: string[] }> 
   const node = join(folder, 'node.ts');
   const { outputFiles, metafile } = await build({
  absWorkingDir: folder, metafile: true,
+// The same with the project's tsconfig.json, and in Docker without.
+tsconfigRaw: {},
     entryPoints: [join(folder, 'main.tsx')],
     ...{ bundle: true, minify: true, write: false, outdir: 'page', format: 'esm', jsx: 'automatic' },
     ...{ target: 'es2022', legalComments: 'eof', logLevel: 'error' },
@@ -41,6 +42,3 @@ export async function buildPage(): Promise<{ html: string; sources: string[] }> 
 }
 
 const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24" fill="#4c6ef5"><circle cx="12" cy="6" r="5"/><circle cx="5" cy="18" r="5"/><circle cx="19" cy="18" r="5"/></svg>`;
-
-// For the image: `node build.ts FILE`.
-if (import.meta.main) await writeFile(process.argv[2] ?? 'page.html', (await buildPage()).html);

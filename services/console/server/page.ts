@@ -30,3 +30,6 @@ export const withRecording = (page: string, recording: Buffer): string =>
     '<body>',
     () => `<body><script id="recording" type="text/plain">${recording.toString('base64')}</script>`,
   );
+
+// For the image: `node page.ts FILE`.
+if (import.meta.main) writeFileSync(process.argv[2] ?? built, await readPage());

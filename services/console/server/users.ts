@@ -11,6 +11,8 @@ export interface User {
   /** Their own for Kubernetes; `undefined` where they are who started the console, and its credentials are theirs. */
   token: string | undefined;
   may(what: 'see' | 'see backups' | 'edit', address: Address): Promise<boolean>;
+  /** Whether they may hear that there is such a kube, and how it is. */
+  mayKnow(kube: string): Promise<boolean>;
 }
 
 /** The user who has a token. Throws CONSOLE_UNKNOWN_USER, and what asking Kubernetes throws. */
@@ -67,19 +69,17 @@ function userOf(
   const has = (right: Right) => known(Object.values(right).join('/'), () => review(right));
   // Most who may see much may see all, and then one question does for a thousand clusters.
   const hasIn = async (namespace: string, right: Right) => (await has(right)) || has({ ...right, namespace });
+  // A token is never shown to another API than its own. So a right at home stands for those elsewhere.
+  const hasElsewhere = async (verb: string, name: string) => !isGuest || has({ verb, group: 'quorate.io', resource: 'kubes', name });
   return {
     token,
+    mayKnow: async (kube) => kube === homeId || hasElsewhere('get', kube),
     async may(what, { kube, key }) {
       const { engine = '', namespace = '', name = '' } = parseKey(key) ?? {};
       const { group, plural: resource } =
         (what === 'see backups' ? backupResource : engineOf(engine)?.resource) ?? {};
       if (group === undefined || resource === undefined) return false;
-      // A token is never shown to another API than its own. So rights at home stand for those elsewhere.
-      if (kube !== homeId)
-        return (
-          !isGuest ||
-          has({ verb: what === 'edit' ? 'patch' : 'get', group: 'quorate.io', resource: 'kubes', name: kube })
-        );
+      if (kube !== homeId) return hasElsewhere(what === 'edit' ? 'patch' : 'get', kube);
       if (what === 'edit') return has({ verb: 'patch', group, resource, namespace, name });
       const wanted = [
         { group, resource },

@@ -84,6 +84,20 @@
   resources: [certificaterequests]
   verbs: [get]
 {{- end }}
+{{- define "quorate.console.engineRules" }}
+- apiGroups: [etcd.database.coreos.com]
+  resources: [etcdclusters]
+  verbs: [list, watch]
+- apiGroups: [quorate.io]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups]
+  verbs: [list, watch]
+- apiGroups: [mysql.oracle.com]
+  resources: [mysqlclusters]
+  verbs: [list, watch]
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [list, watch]
+{{- end }}
 {{- define "quorate.observer.engineRules" }}
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters, etcdbackups, etcdrestores]

@@ -1,6 +1,7 @@
-import { Alert, Group, Stack, Text } from '@mantine/core';
+import { Alert, Divider, Group, Stack, Text } from '@mantine/core';
 import { spareOf } from '../../../../libs/engine/forecast.ts';
 import type { Foreseen } from '../../../cli/foresee/foresee.ts';
+import { narrowestOf } from '../../../cli/show/forecast.ts';
 import { shown } from '../../../cli/story/words.ts';
 import { BlockedNote } from './conditions.tsx';
 import { Quiet } from './panel.tsx';
@@ -12,9 +13,10 @@ const ends = {
   unfinished: { tone: 'warning', word: 'Left unfinished' },
 } as const;
 
-/** What `quorate plan` tells: each step with what serves meanwhile, and where it ends. */
+/** What `quorate plan` tells: where it ends, and each step with what serves meanwhile. */
 export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { foreseen: Foreseen }) {
   const { steps, end, reason, message, marginAtEnd } = forecast;
+  const narrowest = narrowestOf(forecast);
   return (
     <Stack gap="sm">
       <Group gap={6}>
@@ -30,6 +32,21 @@ export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { 
           {note}
         </Alert>
       ))}
+      <Group justify="space-between" gap="xs">
+        <NeedBadge need={ends[end]} />
+        <MarginMeter margin={marginAtEnd} />
+      </Group>
+      <Text size="sm">
+        <b>{reason}:</b> {message}
+      </Text>
+      {blocked && <BlockedNote blocked={blocked} />}
+      {narrowest && (
+        <Group justify="space-between" gap="xs">
+          <NeedBadge need={{ tone: 'warning', word: `Narrowest at step ${steps.indexOf(narrowest) + 1}` }} />
+          <MarginMeter margin={narrowest.margin} />
+        </Group>
+      )}
+      <Divider />
       {steps.length === 0 && <Quiet>No step would be taken.</Quiet>}
       <ol className="chain steps" aria-label="Steps">
         {steps.map(({ step, why, margin }, index) => (
@@ -46,14 +63,6 @@ export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { 
           </li>
         ))}
       </ol>
-      <Group justify="space-between" gap="xs">
-        <NeedBadge need={ends[end]} />
-        <MarginMeter margin={marginAtEnd} />
-      </Group>
-      <Text size="sm">
-        <b>{reason}:</b> {message}
-      </Text>
-      {blocked && <BlockedNote blocked={blocked} />}
     </Stack>
   );
 }

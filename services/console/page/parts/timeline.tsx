@@ -17,7 +17,7 @@ interface TimelineProps {
 }
 
 /** Marks that are closer than this are one, in pixels. */
-const slotWidth = 26;
+const slotWidth = 22;
 const letterWidth = 6.6;
 
 const momentLibrary = (vis as unknown as { moment(date: unknown): { utc(): never } }).moment;

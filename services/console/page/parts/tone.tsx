@@ -2,7 +2,7 @@ import { CircleCheck, CircleDashed, CirclePause, OctagonAlert, TriangleAlert } f
 import type { Margin } from '../../../../libs/engine/contract.ts';
 import { spareOf } from '../../../../libs/engine/forecast.ts';
 import { marginText } from '../../../cli/show/forecast.ts';
-import type { Need, Tone } from '../../model/picture.ts';
+import type { Member, Need, Tone } from '../../model/picture.ts';
 
 /** How things stand, at a glance. Colour never says it alone. */
 
@@ -30,9 +30,11 @@ export const NeedBadge = ({ need: { tone, word } }: { need: Pick<Need, 'tone' | 
 const mostPips = 9;
 
 /** A pip for each member that counts: full where it serves. Beside them, how many more may be lost. */
-export function MarginMeter({ margin }: { margin: Margin | undefined }) {
+export function MarginMeter({ margin, members = [] }: { margin: Margin | undefined; members?: readonly Member[] }) {
   if (!margin) return null;
   const spare = spareOf(margin);
+  // Where each group must serve by itself, it is the margin of the one that has least.
+  const isOfGroup = margin.of < members.length && members.some(({ group }) => group !== undefined);
   const pips = Array.from({ length: margin.of > mostPips ? 0 : margin.of }, (_, number) => number);
   return (
     <span
@@ -44,7 +46,7 @@ export function MarginMeter({ margin }: { margin: Margin | undefined }) {
           <i key={number} data-away={number >= margin.serving || undefined} />
         ))}
       </span>
-      {marginText({ ...margin, away: [] })}
+      {marginText({ ...margin, away: [] }).replace(' serve', isOfGroup ? ' in a group serve' : ' serve')}
     </span>
   );
 }

@@ -108,7 +108,7 @@ export function FleetView({ clusters }: { clusters: ReadonlyMap<string, Cluster>
 }
 
 function ClusterRow({ cluster }: { cluster: Cluster }) {
-  const { need, margin, version } = cluster.picture;
+  const { need, margin, members, version } = cluster.picture;
   const [engine, namespace, name] = cluster.key.split('/');
   return (
     <a href={linkTo(cluster)}>
@@ -120,7 +120,7 @@ function ClusterRow({ cluster }: { cluster: Cluster }) {
       </span>
       <NeedBadge need={need} />
       <span className="what sentence">{need.message}</span>
-      <MarginMeter margin={margin} />
+      <MarginMeter margin={margin} members={members} />
     </a>
   );
 }

@@ -132,7 +132,7 @@ function Plan({
   return (
     <Stack>
       <Forecast foreseen={foreseen} />
-      <Group justify="end" gap="sm" wrap="nowrap">
+      <Group justify="end" gap="sm" wrap="nowrap" className="footing">
         {refusal && (
           <Text size="sm" c="dimmed" className="sentence">
             {refusal}.

@@ -34,7 +34,7 @@ export function NowView({ picture, backups, past, unread, lookBack }: NowProps) 
       {blocked && <BlockedNote blocked={blocked} />}
       <div className="columns">
         <Stack miw={0}>
-          <Panel title="Members" aside={<MarginMeter margin={margin} />}>
+          <Panel title="Members" aside={<MarginMeter margin={margin} members={members} />}>
             <Members members={members} ask={(object) => setAbout({ object })} />
           </Panel>
           <Panel title="Lately">

@@ -185,7 +185,7 @@ function Moment({
       title={title}
       aside={
         <Group gap="sm">
-          <MarginMeter margin={margin} />
+          <MarginMeter margin={margin} members={members} />
           <NeedBadge need={need} />
         </Group>
       }

@@ -1,0 +1,258 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { chmod, readFile, writeFile } from 'node:fs/promises';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { after, type TestContext, test } from 'node:test';
+import type { Page } from 'playwright-core';
+import { servers as etcd } from '../../libs/engines/etcd/servers.ts';
+import { servers as redis } from '../../libs/engines/redis/servers.ts';
+import type { Foreseen } from '../../services/cli/foresee/foresee.ts';
+import { startStack } from '../../services/cli/processes/stack.ts';
+import { findPrograms } from '../../services/cli/toolchain/find.ts';
+import { installedImages, installedVersion } from '../../services/cli/toolchain/images.ts';
+import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
+import { createKubectl } from '../e2e/bench/kubectl.ts';
+import { canary, canaryEnvironment } from '../e2e/canary.ts';
+import { etcdCluster, untilServed } from '../e2e/stage.ts';
+import { until } from '../wait.ts';
+import { button, drop, type Look, limitMs, membersIn, openBrowser, part, picture } from './browser.ts';
+import { folder, quorate, startUi } from './command.ts';
+
+/** The console on a sandbox with real databases. The tests follow each other, as the life of the cluster `orders` goes on. */
+
+const { paths: programs } = await findPrograms(programsNeeded({ kube: false, nats: false, redis: false }));
+const { KUBECONFIG, NATS_URL, REDIS_URL, ...environment } = process.env;
+const images = await installedImages([etcd, redis]);
+const stack = await startStack({ dir: join(folder, 'run'), programs, environment, images, workers: 1 });
+const settings = { KUBECONFIG: stack.kubeconfigPath, NATS_URL: stack.natsUrl };
+const kubectl = createKubectl(programs.kubectl ?? '', stack.kubeconfigPath);
+const [open, ui, version, redisVersion] = await Promise.all([
+  ...([openBrowser(), startUi(['--no-open', '--allow-apply'], settings)] as const),
+  ...([installedVersion(etcd), installedVersion(redis), untilServed({ kubectl })] as const),
+]);
+
+/** The browser's way to the console: all that comes by it is kept, to be searched for the secret. */
+const way = { received: '', sockets: new Set<Socket>(), isCut: false };
+const relay = createServer((near) => {
+  if (way.isCut) return void near.destroy();
+  const far = connect(Number(new URL(ui.address).port), '127.0.0.1');
+  far.on('data', (chunk) => {
+    way.received += chunk;
+  });
+  way.sockets.add(near);
+  for (const [from, to] of [[near, far], [far, near]] as const) from.on('error', () => to.destroy()).on('close', () => to.destroy()).pipe(to);
+}).listen(0, '127.0.0.1');
+await once(relay, 'listening');
+const address = Object.assign(new URL(ui.address), { port: (relay.address() as AddressInfo).port }).href;
+after(async () => {
+  relay.close();
+  await ui.stop();
+  await stack.stop();
+});
+
+const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+const own = (kind: string, name: string, spec: object) => ({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
+const orders = (size: number) => etcdCluster('orders', { size, version, pod: { etcdEnv: canaryEnvironment } });
+const place = { to: { claim: { name: 'backups' } } };
+const items = [
+  orders(3),
+  own('Redis', 'sessions', { version: redisVersion }),
+  own('Redis', 'tokens', { shards: 2 }),
+  { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' }, spec: claim },
+  etcdCluster('ledger', { size: 1, version, pod: { persistentVolumeClaimSpec: claim }, backup: { ...place, drill: 'daily' } }),
+];
+await kubectl.feed('apply', { apiVersion: 'v1', kind: 'List', items });
+
+const row = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name: RegExp(`^${name} `) });
+
+async function openCluster(t: TestContext, name: string, look?: Look, at = address): Promise<Page> {
+  const page = await open(t, at, look);
+  await row(page, name).click();
+  return page;
+}
+
+/** Waits until the picture shows one leader, and so many that follow it. */
+const untilLed = (page: Page, followers: number, within = 'Members') =>
+  until(`${followers} follow one leader`, async () => {
+      const members = await membersIn(part(page, within));
+      const leader = members.find((member) => member.endsWith(': ready, leader'))?.split(':')[0];
+      const following = members.filter((member) => member.endsWith(`: ready, follower, follows ${leader}, in step`));
+      return members.length === followers + 1 && following.length === followers && members;
+    }, limitMs);
+
+async function edit(page: Page, line: string, text: string): Promise<void> {
+  await page.locator('.cm-line', { hasText: line }).click();
+  for (const key of ['End', 'Shift+Home']) await page.keyboard.press(key);
+  await page.keyboard.insertText(text);
+}
+
+test('Now: all clusters, and first the one that needs a person', async (t) => {
+  const page = await open(t, address);
+  for (const name of ['orders', 'sessions', 'ledger']) await row(page, name).getByText('Healthy').waitFor();
+  await kubectl.feed('apply', own('Backup', 'ledger-monday', { cluster: { kind: 'EtcdCluster', name: 'ledger' } }));
+  await row(page, 'tokens').getByText('Blocked').waitFor();
+  await row(page, 'orders').getByText('3 of 3 serve, 1 can be lost').waitFor();
+  assert.deepEqual(await page.locator('.which b').allTextContents(), ['tokens', 'ledger', 'orders', 'sessions']);
+  await picture(page, 'clusters');
+  await row(page, 'tokens').click();
+  await page.getByRole('note').getByText('correct the named fields').waitFor();
+});
+
+test('Now: members in their groups, with their roles and whom they follow, on a phone in the dark too', async (t) => {
+  const page = await openCluster(t, 'sessions');
+  await page.getByText('2 of 2 in a group serve, 1 can be lost').waitFor();
+  assert.deepEqual(await page.locator('.frame').allTextContents(), ['shard 1', 'shard 2', 'shard 3']);
+  await until('there are three arrows', async () => (await page.getByLabel(/^sessions-\d follows sessions-\d$/).count()) === 3);
+  await page.locator('.fact').first().waitFor();
+  await picture(page, 'now');
+
+  const phone = await openCluster(t, 'orders', { size: 'phone', scheme: 'dark' });
+  await untilLed(phone, 2);
+  await button(phone, /^Clients are served/).waitFor();
+  assert.equal(await phone.evaluate('getComputedStyle(document.body).backgroundColor'), 'rgb(18, 20, 27)');
+  await picture(phone, 'phone');
+  await button(phone, 'Turn light').tap();
+  await phone.locator('html[data-mantine-color-scheme=light]').waitFor();
+});
+
+test('it follows live, and after its server was away; a click tells what "quorate why" does', async (t) => {
+  const page = await openCluster(t, 'orders');
+  await untilLed(page, 2);
+  await page.evaluate('window.isSamePage = true');
+  way.isCut = true;
+  for (const socket of way.sockets) socket.destroy();
+  await page.getByText('the console does not answer').first().waitFor();
+  way.isCut = false;
+  await page.getByText('the console does not answer').first().waitFor({ state: 'detached' });
+
+  await kubectl.run('delete', 'pod', 'orders-2', '--wait=false');
+  await button(page, /^orders-4: ready, follower/).waitFor();
+  await untilLed(page, 2);
+  await button(page, /^orders-4: /).click();
+  const chain = page.getByRole('dialog').locator('.chain');
+  await chain.getByText('by no step of Quorate').first().waitFor();
+  const told = (await quorate(['why', 'pod/orders-4'], settings)).trim().split('\n').slice(1);
+  const shown = (await chain.innerText()).split('\n');
+  assert.deepEqual(shown.map((line) => line.trim()).sort(), told.map((line) => line.replace(/^[ │├└─]+/, '').trim()).sort());
+  await picture(page, 'why');
+  await chain.getByRole('button', { name: /pod\/orders-2 was deleted/ }).first().click();
+  await part(page, 'At this moment').getByRole('button', { name: /^orders-2: (Terminating|no pod)/ }).waitFor();
+  assert.equal(await page.evaluate('window.isSamePage'), true);
+});
+
+test('Then: what is exported shows the same without a server, and two moments of it can be compared', async (t) => {
+  const live = await openCluster(t, 'orders');
+  const now = await untilLed(live, 2);
+  await part(live, 'Lately').getByText('pod/orders-4 is ready').waitFor();
+  const [download] = await Promise.all([live.waitForEvent('download'), button(live, 'Export').click()]);
+  const [recording, html] = [join(folder, download.suggestedFilename()), join(folder, 'console.html')];
+  await download.saveAs(recording);
+  const [facts] = await Promise.all([quorate(['events', '--from', recording]), quorate(['ui', '--export', html])]);
+  assert.match(facts, /pod\/orders-2 is gone/);
+
+  const page = await open(t, `file://${html}`);
+  await drop(page, recording);
+  assert.deepEqual(await untilLed(page, 2, 'At this moment'), now);
+  await page.locator('.vis-range', { hasText: 'Healthy' }).first().click();
+  await part(page, 'Why').getByText('Available became True').waitFor();
+  await button(page, 'Compare').click();
+  await button(page, 'To the end').click();
+  await part(page, 'What differs').getByRole('row', { name: /^orders-2 .* not there$/ }).waitFor();
+  await part(page, 'What differs').getByRole('row', { name: /^orders-4 not there ready, follower/ }).waitFor();
+  await picture(page, 'compare');
+  await button(page, 'Compare').click();
+  await button(part(page, 'At this moment'), /^orders-4: /).click();
+  await part(page, 'Why').getByRole('button', { name: /^after pass/ }).first().click();
+  await part(page, 'Why').getByText(/^pass \w+ ran/).waitFor();
+  await button(page, 'Zoom in').click();
+  await picture(page, 'then');
+});
+
+test('Now: backups, and the last restore that was proven', async (t) => {
+  const page = await open(t, address);
+  await page.getByRole('link', { name: /^ledger etcd/ }).click();
+  await part(page, 'Backups').getByRole('row', { name: /^ledger-monday Complete \d/ }).waitFor();
+  await button(page, /^A restore was proven .*was read: \d+ keys/).waitFor();
+  await picture(page, 'backups');
+});
+
+test('an installed Quorate is reached by the kubeconfig alone; without the right to apply it only reads', async (t) => {
+  // The sandbox forwards no ports and runs no worker in a pod. So kubectl is a program that does both on this machine.
+  const [standIn, calls] = [join(folder, 'kubectl'), join(folder, 'calls')];
+  const script = `#!${process.execPath}
+    const net = require('node:net'), args = process.argv.slice(2);
+    if (!args.includes('quorate-operator-0')) process.exit(1);
+    if (args[0] === 'exec') require('node:child_process').spawn(process.execPath, [${JSON.stringify(join(import.meta.dirname, '../../services/cli/main.ts'))}, ...args.slice(args.indexOf('--') + 2)], { stdio: 'inherit' }).on('exit', () => require('node:fs').writeFileSync(${JSON.stringify(calls)}, args.join(' ')));
+    else net.createServer((near) => near.on('error', () => {}).pipe(net.connect(${new URL(stack.natsUrl).port})).pipe(near)).listen(parseInt(args.at(-1)), '127.0.0.1');`;
+  await writeFile(standIn, script);
+  await chmod(standIn, 0o755);
+  const container = {
+    ...{ name: 'operator', image: `quay.io/coreos/etcd:v${version}`, command: ['sleep', '3600'] },
+    ...{ env: [{ name: 'REDIS_URL', value: 'redis://127.0.0.1' }], ports: [{ containerPort: 4222 }] },
+  };
+  const metadata = { name: 'quorate-operator-0', labels: { 'app.kubernetes.io/name': 'quorate' } };
+  await kubectl.feed('apply', { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [container], terminationGracePeriodSeconds: 0 } });
+  await kubectl.run('wait', '--for=condition=Ready', 'pod/quorate-operator-0', '--timeout=100s');
+  const reading = await startUi(['--no-open'], { KUBECONFIG: stack.kubeconfigPath, KUBECTL: standIn });
+  t.after(() => reading.stop());
+
+  const page = await openCluster(t, 'orders', {}, reading.address);
+  await part(page, 'Lately').getByText('pod/orders-4 is ready').waitFor();
+  await page.getByRole('tab', { name: 'Next' }).click();
+  const planning = page.waitForResponse('**/api/plan');
+  await edit(page, 'size: 3', 'size: 4');
+  await page.getByText('started without the right to apply').waitFor();
+  assert.ok(await button(page, 'Apply…').isDisabled());
+  assert.match(await readFile(calls, 'utf8'), /--container operator .* -- quorate plan --json/);
+  const planned = await planning;
+  const forced = await fetch(new URL('api/apply', reading.address), {
+    ...{ method: 'POST', headers: { authorization: planned.request().headers()['authorization'] ?? '' } },
+    body: JSON.stringify({ ...planned.request().postDataJSON(), digest: (await planned.json()).digest }),
+  });
+  assert.equal(forced.status, 403);
+  assert.equal(await kubectl.run('get', 'etcd', 'orders', '-o', 'jsonpath={.spec.size}'), '3');
+  assert.equal(await reading.stop(), 0);
+});
+
+test('Next: the schema helps, the steps are those of "quorate plan", and what is applied keeps its secret', async (t) => {
+  const page = await openCluster(t, 'orders');
+  await page.getByRole('tab', { name: 'Next' }).click();
+  const outlook = part(page, 'What it would do');
+  await edit(page, 'size: 3', 'sise: 3');
+  await outlook.getByText('spec.sise: there is no such field').waitFor();
+  await edit(page, 'sise: 3', 'size: many');
+  await outlook.getByText(/spec\.size: .*expected number/).waitFor();
+  await page.locator('.cm-lintRange-error', { hasText: 'many' }).waitFor();
+  await edit(page, 'size: many', 's');
+  await page.keyboard.type('i');
+  await page.getByRole('option', { name: /^size/ }).click();
+  await page.keyboard.type('4');
+
+  const steps = outlook.getByRole('list', { name: 'Steps' }).locator('b');
+  await steps.first().waitFor();
+  const file = join(folder, 'edit.json');
+  await writeFile(file, JSON.stringify(orders(4)));
+  const [{ forecast }] = JSON.parse(await quorate(['plan', '--json', '-f', file], settings)) as [Foreseen];
+  assert.deepEqual(await steps.allTextContents(), forecast.steps.map(({ step }) => step));
+  await picture(page, 'next');
+
+  // Where the variable has another name, its value is a change. Elsewhere than in a variable, the token is refused.
+  await edit(page, 'name: CANARY', '- name: OTHER');
+  await outlook.getByText('spec.pod.etcdEnv.OTHER').waitFor();
+  await edit(page, 'name: OTHER', '- name: CANARY');
+  const token = /\(secret \S+\)/.exec(await page.locator('.cm-content').innerText())?.[0] ?? assert.fail();
+  await edit(page, 'repository:', `repository: ${token}`);
+  await outlook.getByText('stands for no secret in that place').waitFor();
+  await edit(page, 'repository:', 'repository: quay.io/coreos/etcd');
+
+  await button(page, 'Apply…').click();
+  await button(page.getByRole('dialog'), 'Apply').click();
+  await untilLed(page, 3);
+  assert.equal(await kubectl.run('get', 'etcd', 'orders', '-o', 'jsonpath={.spec.pod.etcdEnv[0].value}'), canary);
+});
+
+test('the planted secret has not reached the page', () => {
+  for (const place of ['"name":"CANARY"', 'name: CANARY', '"digest"']) assert.ok(way.received.includes(place), place);
+  assert.ok(!way.received.includes(canary));
+});

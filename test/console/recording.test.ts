@@ -1,0 +1,140 @@
+import assert from 'node:assert/strict';
+import { createWriteStream } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { test } from 'node:test';
+import { createGzip, gunzipSync, gzipSync } from 'node:zlib';
+import type { Page } from 'playwright-core';
+import { encodeRecording, type RecordingEntry } from '../../libs/engine/recording.ts';
+import { readRecording, writeRecording } from '../../services/cli/records/file.ts';
+import { until } from '../wait.ts';
+import { button, drop, membersIn, openBrowser, part, picture } from './browser.ts';
+import { folder, quorate } from './command.ts';
+
+/** The page as a file, with no server at all, on the recording of a real run: a person deletes a pod of a cluster of three. */
+const recording = join(import.meta.dirname, '../../services/cli/story/testing/pod-replaced.quorate');
+const [empty, incident] = [join(folder, 'console.html'), join(folder, 'incident.html')];
+const [open] = await Promise.all([openBrowser(), quorate(['ui', '--export', empty])]);
+const { header, entries } = await readRecording(recording);
+
+const moment = (page: Page) => page.getByLabel('Moment', { exact: true });
+const names = async (page: Page) => (await membersIn(part(page, 'At this moment'))).map((member) => member.split(':')[0]).join();
+const untilMembers = (page: Page, wanted: string) => until(`the members are ${wanted}`, async () => (await names(page)) === wanted);
+const mark = (page: Page, label: string) => page.locator(`.vis-item span[title^="${label}"]`).first();
+
+test('a dropped recording has lanes that zoom; the picture moves along, and each mark tells why', async (t) => {
+  const page = await open(t, `file://${empty}`);
+  await picture(page, 'drop');
+  await drop(page, recording);
+  await untilMembers(page, 'db-1,db-3,db-4');
+  assert.deepEqual(await page.locator('.vis-labelset .vis-label').allInnerTexts(), ['Status', 'Kubernetes', 'Passes', 'Steps']);
+
+  const handle = (await page.locator('.vis-custom-time.cursor').boundingBox()) ?? assert.fail();
+  await page.mouse.move(handle.x, handle.y + 10);
+  await page.mouse.down();
+  await page.mouse.move(600, handle.y + 10, { steps: 4 });
+  await page.mouse.up();
+  await untilMembers(page, 'db-1,db-2,db-3');
+
+  const why = part(page, 'Why');
+  await part(page, 'Around this moment').getByRole('button', { name: /pod\/db-2 is gone/ }).click();
+  await why.getByText('by no step of Quorate').waitFor();
+  assert.equal(await mark(page, 'removeMember db-2').count(), 0, 'it is too close to others');
+  for (const _ of [1, 2, 3]) await button(page, 'Zoom in').click();
+  await mark(page, 'removeMember db-2').click();
+  await why.getByText(/^removeMember was done/).waitFor();
+  await mark(page, 'MemberLost').click();
+  await why.getByText(/^pass 50776113 ran/).waitFor();
+  await mark(page, 'Recovering').click();
+  await why.getByText(/^Recovering became True/).waitFor();
+  await why.getByRole('button', { name: /^pass 825596ad/ }).click();
+  await moment(page).getByText('07:15:20.756').waitFor();
+});
+
+test('page and recording are one file, which can be used by the keyboard alone', async (t) => {
+  await quorate(['ui', '--from', recording, '--export', incident]);
+  const page = await open(t, `file://${incident}`);
+  await untilMembers(page, 'db-1,db-3,db-4');
+  const tabTo = async (name: RegExp) => {
+    for (let presses = 0; presses < 60; presses++) {
+      await page.keyboard.press('Tab');
+      if (name.test(String(await page.evaluate('document.activeElement.ariaLabel ?? document.activeElement.textContent')))) return;
+    }
+    assert.fail(`Tab does not lead to ${name}`);
+  };
+  await page.keyboard.press('j');
+  await part(page, 'Around this moment').locator('[aria-current=true]', { hasText: 'pod/db-4 is ready' }).waitFor();
+  await tabTo(/^db-4: /);
+  await page.keyboard.press('Enter');
+  await part(page, 'Why').getByText('pod/db-4 was made').waitFor();
+  await page.keyboard.press('c');
+  await tabTo(/pod\/db-2 was deleted at/);
+  await page.keyboard.press('Enter');
+  await part(page, 'What differs').getByRole('row', { name: 'db-4 not there ready' }).waitFor();
+  await page.getByRole('tab', { name: 'Then' }).press('ArrowLeft');
+  await part(page, 'Members').waitFor();
+});
+
+test('a file that was changed or cut off is refused, and what a recording says is never taken for HTML', async (t) => {
+  const page = await open(t, `file://${empty}`);
+  const whole = await readFile(recording);
+  const bad = {
+    'the checksum differs': gzipSync(gunzipSync(whole).toString().replace('MemberLost', 'MemberLose')),
+    'cut off': whole.subarray(0, 2000),
+    'no gzip file': 'hello',
+  };
+  for (const [words, content] of Object.entries(bad)) {
+    await writeFile(join(folder, words), content);
+    await drop(page, join(folder, words));
+    await page.getByRole('alert').getByText(words).waitFor();
+  }
+  const markup = '<img src=x class=planted>';
+  const hostile = JSON.stringify(entries).replaceAll('Healthy', markup);
+  await writeRecording(join(folder, 'hostile'), header, JSON.parse(hostile));
+  await drop(page, join(folder, 'hostile'));
+  await mark(page, markup).waitFor({ state: 'attached' });
+  await page.getByText(markup).first().waitFor({ state: 'attached' });
+  assert.equal(await page.locator('.planted').count(), 0);
+});
+
+/** The same incident again and again, a minute apart, each time with objects and passes of its own. */
+function* repeated(count: number): Generator<RecordingEntry> {
+  const text = JSON.stringify(entries);
+  for (let round = 0; round * entries.length < count; round++) {
+    const minute = new Date(Date.parse('2026-11-21T07:15:00Z') + round * 60_000).toISOString().slice(0, 17);
+    const own = text.replaceAll('2026-11-21T07:15:', minute).replaceAll(/-[0-9a-f]{4}-4/g, `-${round.toString(16).padStart(4, '0')}-4`);
+    yield* JSON.parse(own);
+  }
+}
+
+test('100,000 records of one cluster: the page holds only what can be seen, and answers a key at once', async (t) => {
+  const long = join(folder, 'long.quorate');
+  await pipeline(encodeRecording(header, repeated(100_000)), createGzip({ level: 1, chunkSize: 2 ** 20 }), createWriteStream(long));
+  const page = await open(t, `file://${empty}`);
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  /** In time of the processor, which is the same on a busy machine. */
+  const costMs = async (work: () => Promise<unknown>) => {
+    const spent = async () => (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0;
+    const before = await spent();
+    await work();
+    return Math.round(((await spent()) - before) * 1000);
+  };
+  const openMs = await costMs(async () => {
+    await drop(page, long);
+    await moment(page).getByText('2026-11-22').waitFor();
+    await page.locator('.vis-point').first().waitFor();
+  });
+  assert.ok((await page.locator('.vis-point, .vis-range').count()) < 700);
+  const whyMs = await costMs(async () => {
+    await page.locator('.member[aria-label^="db-4"]').click();
+    await page.locator('.answer', { hasText: 'pod/db-4 was made at 2026-11-22' }).waitFor();
+  });
+  const keyMs = await costMs(async () => {
+    await page.keyboard.press('j');
+    await page.locator('.answer', { hasText: 'pod/db-4 changed' }).waitFor();
+  });
+  t.diagnostic(`opened in ${openMs} ms, why in ${whyMs} ms, a key in ${keyMs} ms`);
+  assert.ok(whyMs < 3000 && keyMs < 3000);
+});

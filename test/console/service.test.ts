@@ -1,0 +1,172 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { chmod, readFile, writeFile } from 'node:fs/promises';
+import { type IncomingMessage, request } from 'node:http';
+import { join } from 'node:path';
+import { after, type TestContext, test } from 'node:test';
+import type { Page } from 'playwright-core';
+import type { Right } from '../../libs/kube/client.ts';
+import type { KubeObject } from '../../libs/kube/object.ts';
+import { readRecording } from '../../services/cli/records/file.ts';
+import { render, workloadsOf } from '../chart.ts';
+import { reply, startScriptedApi, testToken } from '../kube-api.ts';
+import { startNats } from '../servers.ts';
+import { startService } from '../service-process.ts';
+import { until } from '../wait.ts';
+import { button, limitMs, openBrowser } from './browser.ts';
+import { folder, startUi } from './command.ts';
+
+/**
+ * Who may see what. The sandbox knows one user, who may do everything, so two scripted APIs stand for Kubernetes here. Their
+ * objects are copies of those of a real run.
+ */
+
+const { entries } = await readRecording(join(import.meta.dirname, '../../services/cli/story/testing/pod-replaced.quorate'));
+const recorded = entries.flatMap((entry) => ('event' in entry ? [entry.event.event['data'] as KubeObject] : []));
+const lastOf = (kind: string, name: string) => recorded.findLast((each) => each.kind === kind && each.metadata.name === name);
+const sample = JSON.stringify([lastOf('EtcdCluster', 'db'), ...[1, 3, 4].map((number) => lastOf('Pod', `db-${number}`))]);
+
+function clusterOf(namespace: string, name: string, isServing = true): KubeObject[] {
+  const text = sample.replaceAll(/"db(?=["-])/g, `"${name}`).replaceAll('"namespace":"default"', `"namespace":"${namespace}"`);
+  const objects = JSON.parse(text) as KubeObject[];
+  const status = { phase: 'Failed', conditions: [{ type: 'Available', status: 'False', message: 'no quorum' }] };
+  return objects.map((object, index) => (index === 0 && !isServing ? { ...object, status } : object));
+}
+
+const rights: Record<string, (right: Right) => boolean> = {
+  [testToken]: () => true,
+  admin: () => true,
+  shopkeeper: ({ verb, namespace }) => namespace === 'shop' && verb !== 'patch',
+  stranger: () => false,
+};
+
+async function startApi(objects: KubeObject[]) {
+  const asked: { token: string; verb: string; group: string; resource: string }[] = [];
+  const api = await startScriptedApi(({ url, method, headers, body }, response) => {
+    const token = headers.authorization?.replace('Bearer ', '') ?? '';
+    const may = rights[token];
+    if (!may) return reply(response, 401, { kind: 'Status', reason: 'Unauthorized' });
+    const { pathname, searchParams } = new URL(url, 'https://api');
+    if (pathname.endsWith('/selfsubjectaccessreviews'))
+      return reply(response, 201, { status: { allowed: may(JSON.parse(body).spec.resourceAttributes) } });
+    const [, group = '', resource, name] = /^\/(?:api|apis\/([^/]+))\/[^/]+(?:\/namespaces\/[^/]+)?\/([^/]+)(?:\/([^/]+))?$/.exec(pathname) ?? [];
+    if (resource === undefined) return reply(response, 200, { versions: [] });
+    const verb = method !== 'GET' ? 'write' : searchParams.has('watch') ? 'watch' : name ? 'get' : 'list';
+    asked.push({ token, verb, group, resource });
+    if (verb === 'watch') return void response.writeHead(200).flushHeaders();
+    const items = objects.filter(({ kind }) => `${kind.toLowerCase()}s` === resource);
+    reply(response, 200, name ? items.find(({ metadata }) => metadata.name === name) : { metadata: { resourceVersion: '1' }, items });
+  });
+  after(() => api.stop());
+  return { ...api, asked };
+}
+
+const far = await startApi(Array.from({ length: 998 }, (_, number) => clusterOf(`team-${number % 40}`, `db${number}`, number !== 777)).flat());
+const registration = {
+  ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'far', labels: { 'quorate.io/kube': 'far' } } },
+  data: { kubeconfig: await readFile(far.kubeconfigPath, 'base64') },
+};
+const home = await startApi([...clusterOf('shop', 'carts'), ...clusterOf('bank', 'accounts'), registration]);
+const values = { console: { enabled: true, allowApply: true, fromNamespaces: ['ingress'] }, kubes: { enabled: true } };
+const [open, nats, chart] = await Promise.all([openBrowser(), startNats(), render(values)]);
+after(() => nats.stop());
+const settings = { KUBECONFIG: home.kubeconfigPath, NATS_URL: nats.url };
+
+// With the command and the settings that the chart gives it.
+const [container] = workloadsOf(chart).find(({ metadata }) => metadata.name === 'quorate-console')?.spec.template.spec.containers ?? [];
+const service = startService({ after } as TestContext, [process.execPath, container?.command.at(-1)?.replace('/app/', '') ?? ''], {
+  ...Object.fromEntries((container?.env ?? []).map(({ name, value }) => [name, value])),
+  ...{ ...settings, QUORATE_CONSOLE_PORT: '0' },
+});
+const port = await until('it listens', () => service.log().find(({ msg }) => msg === 'the console listens')?.['port'], limitMs);
+const address = `http://127.0.0.1:${port}/`;
+
+async function signIn(page: Page, token: string): Promise<void> {
+  await page.getByLabel('Token', { exact: true }).fill(token);
+  await Promise.all([page.waitForEvent('load'), page.keyboard.press('Enter')]);
+}
+
+async function statusOf(url: string, headers: Record<string, string>, body: object = {}): Promise<number | undefined> {
+  const asking = request(url, { method: 'POST', headers }).end(JSON.stringify(body));
+  const [response] = (await once(asking, 'response')) as [IncomingMessage];
+  response.destroy();
+  return response.statusCode;
+}
+
+test('1,000 clusters of two kubes: the one that does not serve is first, and any is found by the keyboard', async (t) => {
+  const page = await open(t, address);
+  await signIn(page, 'admin');
+  await page.getByRole('heading', { name: '1,000 clusters' }).waitFor();
+  const rows = page.locator('.clusters a');
+  assert.match(await rows.first().innerText(), /^db777\s.*team-17 · far\s+Not serving/);
+  assert.equal(await rows.count(), 50);
+  const beganMs = performance.now();
+  await page.reload();
+  await page.getByRole('heading', { name: '1,000 clusters' }).waitFor();
+  t.diagnostic(`loaded and shown in ${Math.round(performance.now() - beganMs)} ms`);
+  await page.keyboard.press('/');
+  await page.keyboard.type('local bank');
+  await until('one is left', async () => (await rows.count()) === 1);
+  await rows.press('Enter');
+  await button(page, /^accounts-4: ready/).waitFor();
+});
+
+test('each user sees what Kubernetes lets them, and no more once a right is taken away', async (t) => {
+  const page = await open(t, address);
+  await signIn(page, 'forged');
+  await page.getByText('Kubernetes does not take the token').waitFor();
+  await signIn(page, 'shopkeeper');
+  await page.getByRole('heading', { name: '1 cluster' }).waitFor();
+  assert.deepEqual(await page.locator('.which b').allTextContents(), ['carts']);
+
+  const ask = (token: string, name: string, kube: string, key: string) =>
+    statusOf(`${address}api/${name}`, { authorization: `Bearer ${token}` }, { kube, key });
+  const asked = home.asked.length;
+  assert.equal(await ask('shopkeeper', 'resource', 'local', 'etcd/shop/carts'), 200);
+  assert.deepEqual(home.asked.slice(asked).filter(({ verb }) => verb === 'get').map(({ token }) => token), ['shopkeeper']);
+  for (const name of ['plan', 'apply']) assert.equal(await ask('shopkeeper', name, 'local', 'etcd/shop/carts'), 403);
+  for (const name of ['records', 'resource', 'plan', 'apply']) {
+    assert.equal(await ask('stranger', name, 'local', 'etcd/shop/carts'), 403);
+    assert.equal(await ask('shopkeeper', name, 'local', 'etcd/bank/accounts'), 403);
+    assert.equal(await ask('shopkeeper', name, 'far', 'etcd/shop/db1'), 403);
+  }
+  assert.equal(await ask('admin', 'resource', 'far', 'etcd/team-1/db1'), 200);
+  assert.deepEqual([...new Set(far.asked.map(({ token }) => token))], [testToken], 'no other kube is shown the token of a user');
+
+  rights['shopkeeper'] = () => false;
+  await page.getByText('There is no cluster that you may see.').waitFor();
+});
+
+test('the chart gives it the rights that it uses and no others, and none while it is off', async () => {
+  const isOwn = ({ metadata }: KubeObject) => metadata.name.includes('console');
+  const rules = chart.filter(isOwn).flatMap((role) => (role['rules'] ?? []) as Record<'apiGroups' | 'resources' | 'verbs', string[]>[]);
+  const given = rules.flatMap(({ apiGroups, resources, verbs }) => resources.flatMap((resource) => verbs.map((verb) => `${verb} ${apiGroups[0]}/${resource}`)));
+  const used = home.asked.filter(({ token }) => token === testToken).map(({ verb, group, resource }) => `${verb} ${group}/${resource}`);
+  assert.deepEqual([...new Set(used)].sort(), given.sort());
+  assert.deepEqual((await render({})).filter(isOwn), []);
+  assert.equal((await service.get('/readyz'))?.status, 200);
+  assert.equal(await service.stop(), 0);
+});
+
+test('on a machine it opens a browser, and answers to its own token, name and page alone', async (t) => {
+  const opened = join(folder, 'opened');
+  await writeFile(join(folder, 'xdg-open'), `#!/bin/sh\necho "$1" > ${opened}\n`);
+  await chmod(join(folder, 'xdg-open'), 0o755);
+  const ui = await startUi([], { ...settings, PATH: folder });
+  t.after(() => ui.stop());
+  const file = await until('the browser is given a file', () => readFile(opened, 'utf8').catch(() => ''));
+  const { origin, hash, port } = new URL(ui.address);
+  assert.ok((await readFile(file.trim(), 'utf8')).includes(ui.address));
+  const page = await open(t, ui.address);
+  await page.getByRole('heading', { name: '2 clusters' }).waitFor();
+  assert.equal(page.url(), `${origin}/#/`);
+
+  const own = { authorization: `Bearer ${hash.replace('#token=', '')}` };
+  const url = `${origin}/api/clusters`;
+  assert.equal(await statusOf(url, { ...own, origin }), 200);
+  assert.equal(await statusOf(url, {}), 401);
+  assert.equal(await statusOf(url, { authorization: 'Bearer admin' }), 401);
+  assert.equal(await statusOf(url, { ...own, origin: 'https://other.example' }), 403);
+  assert.equal(await statusOf(url, { ...own, host: `other.example:${port}` }), 403);
+  await assert.rejects(statusOf(`http://127.0.0.2:${port}/api/clusters`, own), { code: 'ECONNREFUSED' });
+});
