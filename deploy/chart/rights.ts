@@ -49,7 +49,10 @@ const template = (name: string, rules: Rule[]): string =>
 export function rightsTemplates(engines: readonly Engine[]): string {
   const kinds = engines.map(({ resource }) => resource);
   const copied = engines.filter(({ copying }) => copying !== undefined).map(({ resource }) => resource);
-  const shown = [...engines.filter(({ roles }) => roles !== undefined).map(({ resource }) => resource), backupResource];
+  const shown = [
+    ...engines.filter(({ roles }) => roles !== undefined).map(({ resource }) => resource),
+    backupResource,
+  ];
   const made = [...copied, backupResource, restoreResource];
   const owned: ResourceType[] = engines.flatMap((engine) => engine.owned);
   const definitions = definitionsOf(engines);

@@ -225,7 +225,10 @@ export const values = z.strictObject({
   console: group('The console as a service, for all who have a token of Kubernetes (docs/console.md).', {
     enabled: z.boolean().default(false).describe('Whether to run it. Only then it has any rights.'),
     allowApply: z.boolean().default(false).describe('Whether users may apply edits, with their own rights.'),
-    fromNamespaces: z.array(z.string()).default([]).describe('Whose pods may reach it, e.g. those of an ingress controller.'),
+    fromNamespaces: z
+      .array(z.string())
+      .default([])
+      .describe('Whose pods may reach it, e.g. those of an ingress controller.'),
     resources: resources({ cpu: '50m', memory: '192Mi' }, { cpu: '1', memory: '512Mi' }),
   }),
   nats,

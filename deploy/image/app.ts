@@ -13,7 +13,8 @@ const programs = [...services, 'backup', 'cli', 'console'];
 /** What of the project the services and the command line consist of. */
 const sources = ['package.json', 'LICENSE', 'libs', ...programs.map((name) => `services/${name}`)];
 /** What lies among it for tests alone, or for the machines of those who try Quorate out. */
-const notOurs = /^services\/(cli\/(processes|toolchain)|console\/page)(\/|$)|\/(testing|sandbox)(\/|$)|\.test\.ts$/;
+const notOurs =
+  /^services\/(cli\/(processes|toolchain)|console\/page)(\/|$)|\/(testing|sandbox)(\/|$)|\.test\.ts$/;
 /** Files of packages that no program reads: declarations, maps, documentation. */
 const notRun = ['**/*.d.ts', '**/*.d.mts', '**/*.d.cts', '**/*.map', '**/*.md', '**/*.markdown'];
 

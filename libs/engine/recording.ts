@@ -92,8 +92,7 @@ export function decodeLines(lines: readonly string[], checksum: string): Recordi
   if (lines.length < 2 || !footer.success)
     throw refused(`it is cut off after line ${lines.length}: its last line is missing`);
   const { sha256, ...counts } = footer.data.end;
-  if (checksum !== sha256)
-    throw refused('its content is not what was written: the checksum differs');
+  if (checksum !== sha256) throw refused('its content is not what was written: the checksum differs');
   const recording: Recording = { header, decisions: [], events: [] };
   for (const [index, text] of lines.slice(1, -1).entries()) addEntry(recording, text, index + 2);
   const found = { decisions: recording.decisions.length, events: recording.events.length };

@@ -53,7 +53,11 @@ const mayImport: Record<string, string[]> = {
   'services/console/page': ['libs', 'services/console/model', ...toldByBoth],
   'services/console/model': ['libs', ...toldByBoth],
   'services/console': ['libs', 'services/cli/cache.ts', ...toldByBoth],
-  deploy: ['libs', 'services/cli/toolchain', ...['watcher', 'worker', 'console'].map((name) => `services/${name}/settings.ts`)],
+  deploy: [
+    'libs',
+    'services/cli/toolchain',
+    ...['watcher', 'worker', 'console'].map((name) => `services/${name}/settings.ts`),
+  ],
   test: ['libs', 'services', 'deploy'],
 };
 

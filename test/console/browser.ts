@@ -12,16 +12,26 @@ export interface Look {
 }
 
 /** Only there to end a broken test. */
-export const limitMs = 180_000;
+export const limitMs = Number(process.env.LIM ?? 180_000);
 
 /** Starts Chromium for the tests of a file. A page that it opens fails its test by any error, and by asking anybody but its server. */
-export async function openBrowser(): Promise<(t: TestContext, address: string, look?: Look) => Promise<Page>> {
+export async function openBrowser(): Promise<
+  (t: TestContext, address: string, look?: Look) => Promise<Page>
+> {
   const { paths } = await findPrograms(['chromium']);
   assert.ok(paths.chromium, 'there is no chromium on PATH; "npm test -- console" installs it');
-  const browser = await chromium.launch({ executablePath: paths.chromium, args: ['--disable-gpu', '--disable-quic'] });
+  const browser = await chromium.launch({
+    executablePath: paths.chromium,
+    args: ['--disable-gpu', '--disable-quic'],
+  });
   after(() => browser.close());
   return async (t, address, { size = 'desk', scheme = 'light' } = {}) => {
-    const context = await browser.newContext({ viewport: sizes[size], colorScheme: scheme, hasTouch: size === 'phone', reducedMotion: 'reduce' });
+    const context = await browser.newContext({
+      viewport: sizes[size],
+      colorScheme: scheme,
+      hasTouch: size === 'phone',
+      reducedMotion: 'reduce',
+    });
     context.setDefaultTimeout(limitMs);
     const page = await context.newPage();
     const faults: string[] = [];
@@ -29,10 +39,12 @@ export async function openBrowser(): Promise<(t: TestContext, address: string, l
     page.on('pageerror', (error) => faults.push(error.stack ?? error.message));
     page.on('console', (message) => {
       // The browser tells of each refusal of the server, too.
-      if (message.type() === 'error' && !message.text().startsWith('Failed to load resource')) faults.push(message.text());
+      if (message.type() === 'error' && !message.text().startsWith('Failed to load resource'))
+        faults.push(message.text());
     });
     page.on('request', (request) => {
-      if (![own, 'data:', 'blob:'].some((start) => request.url().startsWith(start))) faults.push(`it asks ${request.url()}`);
+      if (![own, 'data:', 'blob:'].some((start) => request.url().startsWith(start)))
+        faults.push(`it asks ${request.url()}`);
     });
     t.after(async () => {
       await context.close();
@@ -43,13 +55,17 @@ export async function openBrowser(): Promise<(t: TestContext, address: string, l
   };
 }
 
-export const part = (page: Page, name: string | RegExp): Locator => page.getByRole('region', { name, exact: true });
+export const part = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole('region', { name, exact: true });
 
-export const button = (within: Page | Locator, name: string | RegExp): Locator => within.getByRole('button', { name, exact: true });
+export const button = (within: Page | Locator, name: string | RegExp): Locator =>
+  within.getByRole('button', { name, exact: true });
 
 /** What the picture says of each member. */
 export const membersIn = (within: Locator): Promise<string[]> =>
-  within.locator('.member').evaluateAll((all) => all.map((each) => each.getAttribute('aria-label') ?? '').sort());
+  within
+    .locator('.member')
+    .evaluateAll((all) => all.map((each) => each.getAttribute('aria-label') ?? '').sort());
 
 /** Drops a file on the page, as from a folder. */
 export async function drop(page: Page, path: string): Promise<void> {
@@ -76,7 +92,10 @@ export async function picture(page: Page, name: string): Promise<void> {
   if (folder === undefined) return;
   await take(name, false);
   if (!process.env['EVERY_LOOK']) return;
-  const [before, wasDark] = [page.viewportSize(), await page.evaluate('matchMedia("(prefers-color-scheme: dark)").matches')];
+  const [before, wasDark] = [
+    page.viewportSize(),
+    await page.evaluate('matchMedia("(prefers-color-scheme: dark)").matches'),
+  ];
   for (const [size, viewport] of Object.entries(sizes)) {
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.setViewportSize(viewport);

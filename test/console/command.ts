@@ -17,7 +17,10 @@ after(() => rmSync(folder, { recursive: true, force: true }));
 
 type Settings = Record<string, string>;
 
-const within = (settings: Settings) => ({ cwd: folder, env: { PATH: process.env['PATH'], HOME: folder, ...settings } });
+const within = (settings: Settings) => ({
+  cwd: folder,
+  env: { PATH: process.env['PATH'], HOME: folder, ...settings },
+});
 
 /** What a command prints. */
 export const quorate = async (args: string[], settings: Settings = {}): Promise<string> =>

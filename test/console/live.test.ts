@@ -41,7 +41,14 @@ const relay = createServer((near) => {
     way.received += chunk;
   });
   way.sockets.add(near);
-  for (const [from, to] of [[near, far], [far, near]] as const) from.on('error', () => to.destroy()).on('close', () => to.destroy()).pipe(to);
+  for (const [from, to] of [
+    [near, far],
+    [far, near],
+  ] as const)
+    from
+      .on('error', () => to.destroy())
+      .on('close', () => to.destroy())
+      .pipe(to);
 }).listen(0, '127.0.0.1');
 await once(relay, 'listening');
 const address = Object.assign(new URL(ui.address), { port: (relay.address() as AddressInfo).port }).href;
@@ -52,19 +59,31 @@ after(async () => {
 });
 
 const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
-const own = (kind: string, name: string, spec: object) => ({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
-const orders = (size: number) => etcdCluster('orders', { size, version, pod: { etcdEnv: canaryEnvironment } });
+const own = (kind: string, name: string, spec: object) => ({
+  apiVersion: 'quorate.io/v1alpha1',
+  kind,
+  metadata: { name },
+  spec,
+});
+const orders = (size: number) =>
+  etcdCluster('orders', { size, version, pod: { etcdEnv: canaryEnvironment } });
 const place = { to: { claim: { name: 'backups' } } };
 const items = [
   orders(3),
   own('Redis', 'sessions', { version: redisVersion }),
   own('Redis', 'tokens', { shards: 2 }),
   { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' }, spec: claim },
-  etcdCluster('ledger', { size: 1, version, pod: { persistentVolumeClaimSpec: claim }, backup: { ...place, drill: 'daily' } }),
+  etcdCluster('ledger', {
+    size: 1,
+    version,
+    pod: { persistentVolumeClaimSpec: claim },
+    backup: { ...place, drill: 'daily' },
+  }),
 ];
 await kubectl.feed('apply', { apiVersion: 'v1', kind: 'List', items });
 
-const row = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name: RegExp(`^${name} `) });
+const row = (page: Page, name: string) =>
+  page.getByRole('navigation').getByRole('link', { name: RegExp(`^${name} `) });
 
 async function openCluster(t: TestContext, name: string, look?: Look, at = address): Promise<Page> {
   const page = await open(t, at, look);
@@ -74,12 +93,18 @@ async function openCluster(t: TestContext, name: string, look?: Look, at = addre
 
 /** Waits until the picture shows one leader, and so many that follow it. */
 const untilLed = (page: Page, followers: number, within = 'Members') =>
-  until(`${followers} follow one leader`, async () => {
+  until(
+    `${followers} follow one leader`,
+    async () => {
       const members = await membersIn(part(page, within));
       const leader = members.find((member) => member.endsWith(': ready, leader'))?.split(':')[0];
-      const following = members.filter((member) => member.endsWith(`: ready, follower, follows ${leader}, in step`));
+      const following = members.filter((member) =>
+        member.endsWith(`: ready, follower, follows ${leader}, in step`),
+      );
       return members.length === followers + 1 && following.length === followers && members;
-    }, limitMs);
+    },
+    limitMs,
+  );
 
 async function edit(page: Page, line: string, text: string): Promise<void> {
   await page.locator('.cm-line', { hasText: line }).click();
@@ -90,10 +115,18 @@ async function edit(page: Page, line: string, text: string): Promise<void> {
 test('Now: all clusters, and first the one that needs a person', async (t) => {
   const page = await open(t, address);
   for (const name of ['orders', 'sessions', 'ledger']) await row(page, name).getByText('Healthy').waitFor();
-  await kubectl.feed('apply', own('Backup', 'ledger-monday', { cluster: { kind: 'EtcdCluster', name: 'ledger' } }));
+  await kubectl.feed(
+    'apply',
+    own('Backup', 'ledger-monday', { cluster: { kind: 'EtcdCluster', name: 'ledger' } }),
+  );
   await row(page, 'tokens').getByText('Blocked').waitFor();
   await row(page, 'orders').getByText('3 of 3 serve, 1 can be lost').waitFor();
-  assert.deepEqual(await page.locator('.which b').allTextContents(), ['tokens', 'ledger', 'orders', 'sessions']);
+  assert.deepEqual(await page.locator('.which b').allTextContents(), [
+    'tokens',
+    'ledger',
+    'orders',
+    'sessions',
+  ]);
   await picture(page, 'clusters');
   await row(page, 'tokens').click();
   await page.getByRole('note').getByText('correct the named fields').waitFor();
@@ -103,7 +136,10 @@ test('Now: members in their groups, with their roles and whom they follow, on a 
   const page = await openCluster(t, 'sessions');
   await page.getByText('2 of 2 in a group serve, 1 can be lost').waitFor();
   assert.deepEqual(await page.locator('.frame').allTextContents(), ['shard 1', 'shard 2', 'shard 3']);
-  await until('there are three arrows', async () => (await page.getByLabel(/^sessions-\d follows sessions-\d$/).count()) === 3);
+  await until(
+    'there are three arrows',
+    async () => (await page.getByLabel(/^sessions-\d follows sessions-\d$/).count()) === 3,
+  );
   await page.locator('.fact').first().waitFor();
   await picture(page, 'now');
 
@@ -134,10 +170,18 @@ test('it follows live, and after its server was away; a click tells what "quorat
   await chain.getByText('by no step of Quorate').first().waitFor();
   const told = (await quorate(['why', 'pod/orders-4'], settings)).trim().split('\n').slice(1);
   const shown = (await chain.innerText()).split('\n');
-  assert.deepEqual(shown.map((line) => line.trim()).sort(), told.map((line) => line.replace(/^[ │├└─]+/, '').trim()).sort());
+  assert.deepEqual(
+    shown.map((line) => line.trim()).sort(),
+    told.map((line) => line.replace(/^[ │├└─]+/, '').trim()).sort(),
+  );
   await picture(page, 'why');
-  await chain.getByRole('button', { name: /pod\/orders-2 was deleted/ }).first().click();
-  await part(page, 'At this moment').getByRole('button', { name: /^orders-2: (Terminating|no pod)/ }).waitFor();
+  await chain
+    .getByRole('button', { name: /pod\/orders-2 was deleted/ })
+    .first()
+    .click();
+  await part(page, 'At this moment')
+    .getByRole('button', { name: /^orders-2: (Terminating|no pod)/ })
+    .waitFor();
   assert.equal(await page.evaluate('window.isSamePage'), true);
 });
 
@@ -148,7 +192,10 @@ test('Then: what is exported shows the same without a server, and two moments of
   const [download] = await Promise.all([live.waitForEvent('download'), button(live, 'Export').click()]);
   const [recording, html] = [join(folder, download.suggestedFilename()), join(folder, 'console.html')];
   await download.saveAs(recording);
-  const [facts] = await Promise.all([quorate(['events', '--from', recording]), quorate(['ui', '--export', html])]);
+  const [facts] = await Promise.all([
+    quorate(['events', '--from', recording]),
+    quorate(['ui', '--export', html]),
+  ]);
   assert.match(facts, /pod\/orders-2 is gone/);
 
   const page = await open(t, `file://${html}`);
@@ -158,13 +205,22 @@ test('Then: what is exported shows the same without a server, and two moments of
   await part(page, 'Why').getByText('Available became True').waitFor();
   await button(page, 'Compare').click();
   await button(page, 'To the end').click();
-  await part(page, 'What differs').getByRole('row', { name: /^orders-2 .* not there$/ }).waitFor();
-  await part(page, 'What differs').getByRole('row', { name: /^orders-4 not there ready, follower/ }).waitFor();
+  await part(page, 'What differs')
+    .getByRole('row', { name: /^orders-2 .* not there$/ })
+    .waitFor();
+  await part(page, 'What differs')
+    .getByRole('row', { name: /^orders-4 not there ready, follower/ })
+    .waitFor();
   await picture(page, 'compare');
   await button(page, 'Compare').click();
   await button(part(page, 'At this moment'), /^orders-4: /).click();
-  await part(page, 'Why').getByRole('button', { name: /^after pass/ }).first().click();
-  await part(page, 'Why').getByText(/^pass \w+ ran/).waitFor();
+  await part(page, 'Why')
+    .getByRole('button', { name: /^after pass/ })
+    .first()
+    .click();
+  await part(page, 'Why')
+    .getByText(/^pass \w+ ran/)
+    .waitFor();
   await button(page, 'Zoom in').click();
   await picture(page, 'then');
 });
@@ -172,7 +228,9 @@ test('Then: what is exported shows the same without a server, and two moments of
 test('Now: backups, and the last restore that was proven', async (t) => {
   const page = await open(t, address);
   await page.getByRole('link', { name: /^ledger etcd/ }).click();
-  await part(page, 'Backups').getByRole('row', { name: /^ledger-monday Complete \d/ }).waitFor();
+  await part(page, 'Backups')
+    .getByRole('row', { name: /^ledger-monday Complete \d/ })
+    .waitFor();
   await button(page, /^A restore was proven .*was read: \d+ keys/).waitFor();
   await picture(page, 'backups');
 });
@@ -192,7 +250,12 @@ test('an installed Quorate is reached by the kubeconfig alone; without the right
     ...{ env: [{ name: 'REDIS_URL', value: 'redis://127.0.0.1' }], ports: [{ containerPort: 4222 }] },
   };
   const metadata = { name: 'quorate-operator-0', labels: { 'app.kubernetes.io/name': 'quorate' } };
-  await kubectl.feed('apply', { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [container], terminationGracePeriodSeconds: 0 } });
+  await kubectl.feed('apply', {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata,
+    spec: { containers: [container], terminationGracePeriodSeconds: 0 },
+  });
   await kubectl.run('wait', '--for=condition=Ready', 'pod/quorate-operator-0', '--timeout=100s');
   const reading = await startUi(['--no-open'], { KUBECONFIG: stack.kubeconfigPath, KUBECTL: standIn });
   t.after(() => reading.stop());
@@ -234,7 +297,10 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   const file = join(folder, 'edit.json');
   await writeFile(file, JSON.stringify(orders(4)));
   const [{ forecast }] = JSON.parse(await quorate(['plan', '--json', '-f', file], settings)) as [Foreseen];
-  assert.deepEqual(await steps.allTextContents(), forecast.steps.map(({ step }) => step));
+  assert.deepEqual(
+    await steps.allTextContents(),
+    forecast.steps.map(({ step }) => step),
+  );
   await picture(page, 'next');
 
   // Where the variable has another name, its value is a change. Elsewhere than in a variable, the token is refused.
@@ -249,10 +315,14 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   await button(page, 'Apply…').click();
   await button(page.getByRole('dialog'), 'Apply').click();
   await untilLed(page, 3);
-  assert.equal(await kubectl.run('get', 'etcd', 'orders', '-o', 'jsonpath={.spec.pod.etcdEnv[0].value}'), canary);
+  assert.equal(
+    await kubectl.run('get', 'etcd', 'orders', '-o', 'jsonpath={.spec.pod.etcdEnv[0].value}'),
+    canary,
+  );
 });
 
 test('the planted secret has not reached the page', () => {
-  for (const place of ['"name":"CANARY"', 'name: CANARY', '"digest"']) assert.ok(way.received.includes(place), place);
+  for (const place of ['"name":"CANARY"', 'name: CANARY', '"digest"'])
+    assert.ok(way.received.includes(place), place);
   assert.ok(!way.received.includes(canary));
 });

@@ -19,8 +19,10 @@ const [open] = await Promise.all([openBrowser(), quorate(['ui', '--export', empt
 const { header, entries } = await readRecording(recording);
 
 const moment = (page: Page) => page.getByLabel('Moment', { exact: true });
-const names = async (page: Page) => (await membersIn(part(page, 'At this moment'))).map((member) => member.split(':')[0]).join();
-const untilMembers = (page: Page, wanted: string) => until(`the members are ${wanted}`, async () => (await names(page)) === wanted);
+const names = async (page: Page) =>
+  (await membersIn(part(page, 'At this moment'))).map((member) => member.split(':')[0]).join();
+const untilMembers = (page: Page, wanted: string) =>
+  until(`the members are ${wanted}`, async () => (await names(page)) === wanted);
 const mark = (page: Page, label: string) => page.locator(`.vis-item span[title^="${label}"]`).first();
 
 test('a dropped recording has lanes that zoom; the picture moves along, and each mark tells why', async (t) => {
@@ -28,7 +30,12 @@ test('a dropped recording has lanes that zoom; the picture moves along, and each
   await picture(page, 'drop');
   await drop(page, recording);
   await untilMembers(page, 'db-1,db-3,db-4');
-  assert.deepEqual(await page.locator('.vis-labelset .vis-label').allInnerTexts(), ['Status', 'Kubernetes', 'Passes', 'Steps']);
+  assert.deepEqual(await page.locator('.vis-labelset .vis-label').allInnerTexts(), [
+    'Status',
+    'Kubernetes',
+    'Passes',
+    'Steps',
+  ]);
 
   const handle = (await page.locator('.vis-custom-time.cursor').boundingBox()) ?? assert.fail();
   await page.mouse.move(handle.x, handle.y + 10);
@@ -38,7 +45,9 @@ test('a dropped recording has lanes that zoom; the picture moves along, and each
   await untilMembers(page, 'db-1,db-2,db-3');
 
   const why = part(page, 'Why');
-  await part(page, 'Around this moment').getByRole('button', { name: /pod\/db-2 is gone/ }).click();
+  await part(page, 'Around this moment')
+    .getByRole('button', { name: /pod\/db-2 is gone/ })
+    .click();
   await why.getByText('by no step of Quorate').waitFor();
   assert.equal(await mark(page, 'removeMember db-2').count(), 0, 'it is too close to others');
   for (const _ of [1, 2, 3]) await button(page, 'Zoom in').click();
@@ -59,12 +68,21 @@ test('page and recording are one file, which can be used by the keyboard alone',
   const tabTo = async (name: RegExp) => {
     for (let presses = 0; presses < 60; presses++) {
       await page.keyboard.press('Tab');
-      if (name.test(String(await page.evaluate('document.activeElement.ariaLabel ?? document.activeElement.textContent')))) return;
+      if (
+        name.test(
+          String(
+            await page.evaluate('document.activeElement.ariaLabel ?? document.activeElement.textContent'),
+          ),
+        )
+      )
+        return;
     }
     assert.fail(`Tab does not lead to ${name}`);
   };
   await page.keyboard.press('j');
-  await part(page, 'Around this moment').locator('[aria-current=true]', { hasText: 'pod/db-4 is ready' }).waitFor();
+  await part(page, 'Around this moment')
+    .locator('[aria-current=true]', { hasText: 'pod/db-4 is ready' })
+    .waitFor();
   await tabTo(/^db-4: /);
   await page.keyboard.press('Enter');
   await part(page, 'Why').getByText('pod/db-4 was made').waitFor();
@@ -103,20 +121,28 @@ function* repeated(count: number): Generator<RecordingEntry> {
   const text = JSON.stringify(entries);
   for (let round = 0; round * entries.length < count; round++) {
     const minute = new Date(Date.parse('2026-11-21T07:15:00Z') + round * 60_000).toISOString().slice(0, 17);
-    const own = text.replaceAll('2026-11-21T07:15:', minute).replaceAll(/-[0-9a-f]{4}-4/g, `-${round.toString(16).padStart(4, '0')}-4`);
+    const own = text
+      .replaceAll('2026-11-21T07:15:', minute)
+      .replaceAll(/-[0-9a-f]{4}-4/g, `-${round.toString(16).padStart(4, '0')}-4`);
     yield* JSON.parse(own);
   }
 }
 
 test('100,000 records of one cluster: the page holds only what can be seen, and answers a key at once', async (t) => {
   const long = join(folder, 'long.quorate');
-  await pipeline(encodeRecording(header, repeated(100_000)), createGzip({ level: 1, chunkSize: 2 ** 20 }), createWriteStream(long));
+  await pipeline(
+    encodeRecording(header, repeated(100_000)),
+    createGzip({ level: 1, chunkSize: 2 ** 20 }),
+    createWriteStream(long),
+  );
   const page = await open(t, `file://${empty}`);
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   /** In time of the processor, which is the same on a busy machine. */
   const costMs = async (work: () => Promise<unknown>) => {
-    const spent = async () => (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0;
+    const spent = async () =>
+      (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')
+        ?.value ?? 0;
     const before = await spent();
     await work();
     return Math.round(((await spent()) - before) * 1000);

@@ -21,15 +21,28 @@ import { folder, startUi } from './command.ts';
  * objects are copies of those of a real run.
  */
 
-const { entries } = await readRecording(join(import.meta.dirname, '../../services/cli/story/testing/pod-replaced.quorate'));
-const recorded = entries.flatMap((entry) => ('event' in entry ? [entry.event.event['data'] as KubeObject] : []));
-const lastOf = (kind: string, name: string) => recorded.findLast((each) => each.kind === kind && each.metadata.name === name);
-const sample = JSON.stringify([lastOf('EtcdCluster', 'db'), ...[1, 3, 4].map((number) => lastOf('Pod', `db-${number}`))]);
+const { entries } = await readRecording(
+  join(import.meta.dirname, '../../services/cli/story/testing/pod-replaced.quorate'),
+);
+const recorded = entries.flatMap((entry) =>
+  'event' in entry ? [entry.event.event['data'] as KubeObject] : [],
+);
+const lastOf = (kind: string, name: string) =>
+  recorded.findLast((each) => each.kind === kind && each.metadata.name === name);
+const sample = JSON.stringify([
+  lastOf('EtcdCluster', 'db'),
+  ...[1, 3, 4].map((number) => lastOf('Pod', `db-${number}`)),
+]);
 
 function clusterOf(namespace: string, name: string, isServing = true): KubeObject[] {
-  const text = sample.replaceAll(/"db(?=["-])/g, `"${name}`).replaceAll('"namespace":"default"', `"namespace":"${namespace}"`);
+  const text = sample
+    .replaceAll(/"db(?=["-])/g, `"${name}`)
+    .replaceAll('"namespace":"default"', `"namespace":"${namespace}"`);
   const objects = JSON.parse(text) as KubeObject[];
-  const status = { phase: 'Failed', conditions: [{ type: 'Available', status: 'False', message: 'no quorum' }] };
+  const status = {
+    phase: 'Failed',
+    conditions: [{ type: 'Available', status: 'False', message: 'no quorum' }],
+  };
   return objects.map((object, index) => (index === 0 && !isServing ? { ...object, status } : object));
 }
 
@@ -49,36 +62,60 @@ async function startApi(objects: KubeObject[]) {
     const { pathname, searchParams } = new URL(url, 'https://api');
     if (pathname.endsWith('/selfsubjectaccessreviews'))
       return reply(response, 201, { status: { allowed: may(JSON.parse(body).spec.resourceAttributes) } });
-    const [, group = '', resource, name] = /^\/(?:api|apis\/([^/]+))\/[^/]+(?:\/namespaces\/[^/]+)?\/([^/]+)(?:\/([^/]+))?$/.exec(pathname) ?? [];
+    const [, group = '', resource, name] =
+      /^\/(?:api|apis\/([^/]+))\/[^/]+(?:\/namespaces\/[^/]+)?\/([^/]+)(?:\/([^/]+))?$/.exec(pathname) ?? [];
     if (resource === undefined) return reply(response, 200, { versions: [] });
     const verb = method !== 'GET' ? 'write' : searchParams.has('watch') ? 'watch' : name ? 'get' : 'list';
     asked.push({ token, verb, group, resource });
     if (verb === 'watch') return void response.writeHead(200).flushHeaders();
     const items = objects.filter(({ kind }) => `${kind.toLowerCase()}s` === resource);
-    reply(response, 200, name ? items.find(({ metadata }) => metadata.name === name) : { metadata: { resourceVersion: '1' }, items });
+    reply(
+      response,
+      200,
+      name
+        ? items.find(({ metadata }) => metadata.name === name)
+        : { metadata: { resourceVersion: '1' }, items },
+    );
   });
   after(() => api.stop());
   return { ...api, asked };
 }
 
-const far = await startApi(Array.from({ length: 998 }, (_, number) => clusterOf(`team-${number % 40}`, `db${number}`, number !== 777)).flat());
+const far = await startApi(
+  Array.from({ length: 998 }, (_, number) =>
+    clusterOf(`team-${number % 40}`, `db${number}`, number !== 777),
+  ).flat(),
+);
 const registration = {
   ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'far', labels: { 'quorate.io/kube': 'far' } } },
   data: { kubeconfig: await readFile(far.kubeconfigPath, 'base64') },
 };
 const home = await startApi([...clusterOf('shop', 'carts'), ...clusterOf('bank', 'accounts'), registration]);
-const values = { console: { enabled: true, allowApply: true, fromNamespaces: ['ingress'] }, kubes: { enabled: true } };
+const values = {
+  console: { enabled: true, allowApply: true, fromNamespaces: ['ingress'] },
+  kubes: { enabled: true },
+};
 const [open, nats, chart] = await Promise.all([openBrowser(), startNats(), render(values)]);
 after(() => nats.stop());
 const settings = { KUBECONFIG: home.kubeconfigPath, NATS_URL: nats.url };
 
 // With the command and the settings that the chart gives it.
-const [container] = workloadsOf(chart).find(({ metadata }) => metadata.name === 'quorate-console')?.spec.template.spec.containers ?? [];
-const service = startService({ after } as TestContext, [process.execPath, container?.command.at(-1)?.replace('/app/', '') ?? ''], {
-  ...Object.fromEntries((container?.env ?? []).map(({ name, value }) => [name, value])),
-  ...{ ...settings, QUORATE_CONSOLE_PORT: '0' },
-});
-const port = await until('it listens', () => service.log().find(({ msg }) => msg === 'the console listens')?.['port'], limitMs);
+const [container] =
+  workloadsOf(chart).find(({ metadata }) => metadata.name === 'quorate-console')?.spec.template.spec
+    .containers ?? [];
+const service = startService(
+  { after } as TestContext,
+  [process.execPath, container?.command.at(-1)?.replace('/app/', '') ?? ''],
+  {
+    ...Object.fromEntries((container?.env ?? []).map(({ name, value }) => [name, value])),
+    ...{ ...settings, QUORATE_CONSOLE_PORT: '0' },
+  },
+);
+const port = await until(
+  'it listens',
+  () => service.log().find(({ msg }) => msg === 'the console listens')?.['port'],
+  limitMs,
+);
 const address = `http://127.0.0.1:${port}/`;
 
 async function signIn(page: Page, token: string): Promise<void> {
@@ -86,7 +123,11 @@ async function signIn(page: Page, token: string): Promise<void> {
   await Promise.all([page.waitForEvent('load'), page.keyboard.press('Enter')]);
 }
 
-async function statusOf(url: string, headers: Record<string, string>, body: object = {}): Promise<number | undefined> {
+async function statusOf(
+  url: string,
+  headers: Record<string, string>,
+  body: object = {},
+): Promise<number | undefined> {
   const asking = request(url, { method: 'POST', headers }).end(JSON.stringify(body));
   const [response] = (await once(asking, 'response')) as [IncomingMessage];
   response.destroy();
@@ -123,15 +164,26 @@ test('each user sees what Kubernetes lets them, and no more once a right is take
     statusOf(`${address}api/${name}`, { authorization: `Bearer ${token}` }, { kube, key });
   const asked = home.asked.length;
   assert.equal(await ask('shopkeeper', 'resource', 'local', 'etcd/shop/carts'), 200);
-  assert.deepEqual(home.asked.slice(asked).filter(({ verb }) => verb === 'get').map(({ token }) => token), ['shopkeeper']);
-  for (const name of ['plan', 'apply']) assert.equal(await ask('shopkeeper', name, 'local', 'etcd/shop/carts'), 403);
+  assert.deepEqual(
+    home.asked
+      .slice(asked)
+      .filter(({ verb }) => verb === 'get')
+      .map(({ token }) => token),
+    ['shopkeeper'],
+  );
+  for (const name of ['plan', 'apply'])
+    assert.equal(await ask('shopkeeper', name, 'local', 'etcd/shop/carts'), 403);
   for (const name of ['records', 'resource', 'plan', 'apply']) {
     assert.equal(await ask('stranger', name, 'local', 'etcd/shop/carts'), 403);
     assert.equal(await ask('shopkeeper', name, 'local', 'etcd/bank/accounts'), 403);
     assert.equal(await ask('shopkeeper', name, 'far', 'etcd/shop/db1'), 403);
   }
   assert.equal(await ask('admin', 'resource', 'far', 'etcd/team-1/db1'), 200);
-  assert.deepEqual([...new Set(far.asked.map(({ token }) => token))], [testToken], 'no other kube is shown the token of a user');
+  assert.deepEqual(
+    [...new Set(far.asked.map(({ token }) => token))],
+    [testToken],
+    'no other kube is shown the token of a user',
+  );
 
   rights['shopkeeper'] = () => false;
   await page.getByText('There is no cluster that you may see.').waitFor();
@@ -139,9 +191,15 @@ test('each user sees what Kubernetes lets them, and no more once a right is take
 
 test('the chart gives it the rights that it uses and no others, and none while it is off', async () => {
   const isOwn = ({ metadata }: KubeObject) => metadata.name.includes('console');
-  const rules = chart.filter(isOwn).flatMap((role) => (role['rules'] ?? []) as Record<'apiGroups' | 'resources' | 'verbs', string[]>[]);
-  const given = rules.flatMap(({ apiGroups, resources, verbs }) => resources.flatMap((resource) => verbs.map((verb) => `${verb} ${apiGroups[0]}/${resource}`)));
-  const used = home.asked.filter(({ token }) => token === testToken).map(({ verb, group, resource }) => `${verb} ${group}/${resource}`);
+  const rules = chart
+    .filter(isOwn)
+    .flatMap((role) => (role['rules'] ?? []) as Record<'apiGroups' | 'resources' | 'verbs', string[]>[]);
+  const given = rules.flatMap(({ apiGroups, resources, verbs }) =>
+    resources.flatMap((resource) => verbs.map((verb) => `${verb} ${apiGroups[0]}/${resource}`)),
+  );
+  const used = home.asked
+    .filter(({ token }) => token === testToken)
+    .map(({ verb, group, resource }) => `${verb} ${group}/${resource}`);
   assert.deepEqual([...new Set(used)].sort(), given.sort());
   assert.deepEqual((await render({})).filter(isOwn), []);
   assert.equal((await service.get('/readyz'))?.status, 200);

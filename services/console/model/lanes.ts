@@ -27,11 +27,14 @@ export interface Span {
   untilMs: number;
 }
 
+/** A pass that began so long before a span may have steps in it, in milliseconds. */
+const passMs = 5000;
+
 /** The marks in a span of time, lane by lane. Those within `stepMs` after the first of them are one. */
 export function marksIn(past: Past, { fromMs, untilMs }: Span, stepMs: number): Mark[] {
   const found: Record<Mark['lane'], Mark[]> = { status: [], changes: [], passes: [], steps: [] };
   const last = momentAt(past, untilMs);
-  for (let moment = momentAt(past, fromMs) + 1; moment <= last; moment++) {
+  for (let moment = momentAt(past, fromMs - passMs) + 1; moment <= last; moment++) {
     for (const mark of marksOf(past, moment)) {
       const lane = found[mark.lane];
       const before = lane.at(-1);

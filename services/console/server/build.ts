@@ -9,9 +9,10 @@ const folder = join(import.meta.dirname, '../page');
 export async function buildPage(): Promise<{ html: string; sources: string[] }> {
   const node = join(folder, 'node.ts');
   const { outputFiles, metafile } = await build({
- absWorkingDir: folder, metafile: true,
-// The same with the project's tsconfig.json, and in Docker without.
-tsconfigRaw: {},
+    absWorkingDir: folder,
+    metafile: true,
+    // The same with the project's tsconfig.json, and in Docker without.
+    tsconfigRaw: {},
     entryPoints: [join(folder, 'main.tsx')],
     ...{ bundle: true, minify: true, write: false, outdir: 'page', format: 'esm', jsx: 'automatic' },
     ...{ target: 'es2022', legalComments: 'eof', logLevel: 'error' },

@@ -70,7 +70,8 @@ function userOf(
   // Most who may see much may see all, and then one question does for a thousand clusters.
   const hasIn = async (namespace: string, right: Right) => (await has(right)) || has({ ...right, namespace });
   // A token is never shown to another API than its own. So a right at home stands for those elsewhere.
-  const hasElsewhere = async (verb: string, name: string) => !isGuest || has({ verb, group: 'quorate.io', resource: 'kubes', name });
+  const hasElsewhere = async (verb: string, name: string) =>
+    !isGuest || has({ verb, group: 'quorate.io', resource: 'kubes', name });
   return {
     token,
     mayKnow: async (kube) => kube === homeId || hasElsewhere('get', kube),

@@ -2,12 +2,15 @@ import type { Member } from '../../model/picture.ts';
 
 /** Where the members of a cluster stand in its picture, in pixels. Pure. */
 
-export const card = { width: 158, height: 70 };
+/** A phone has room for two groups side by side. */
+export const cardIn = (width: number) => ({ width: width < 400 ? 140 : 168, height: 70 });
+type Card = ReturnType<typeof cardIn>;
+
 const gap = 14;
 /** Between one that is followed and those that follow, for the arrows. */
 const drop = 44;
 const indent = 40;
-const frame = { side: 12, top: 32 };
+const frame = { side: 8, top: 32 };
 
 interface Box {
   x: number;
@@ -25,6 +28,7 @@ export interface Layout {
 
 /** Groups side by side as far as there is room, each row of them in the middle. */
 export function layOut(members: readonly Member[], width: number): Layout {
+  const card = cardIn(width);
   const groups = [...Map.groupBy(members, ({ group }) => group ?? '')].sort(([one], [other]) =>
     one === '' || other === ''
       ? other.length - one.length
@@ -32,7 +36,7 @@ export function layOut(members: readonly Member[], width: number): Layout {
   );
   const blocks = groups.map(([group, own]) => {
     const { side, top } = group === '' ? { side: 0, top: 0 } : frame;
-    const places = placesIn(own, width - 2 * side).map((place) => ({
+    const places = placesIn(own, width - 2 * side, card).map((place) => ({
       ...place,
       x: place.x + side,
       y: place.y + top,
@@ -62,7 +66,7 @@ export function layOut(members: readonly Member[], width: number): Layout {
 }
 
 /** Who is followed stands above the others: these in a row, or in a column where that is too wide. Equals stand in a grid. */
-function placesIn(members: readonly Member[], width: number): Layout['places'] {
+function placesIn(members: readonly Member[], width: number, card: Card): Layout['places'] {
   const columns = Math.max(1, Math.floor((width + gap) / (card.width + gap)));
   const [across, down] = [card.width + gap, card.height + gap];
   const head = members.find(({ name }) => members.some(({ follows }) => follows === name));

@@ -2,7 +2,7 @@ import { useElementSize } from '@mantine/hooks';
 import { type Edge, Handle, MarkerType, type Node, type NodeProps, Position, ReactFlow } from '@xyflow/react';
 import { memberWords } from '../../model/compare.ts';
 import type { Member, Tone } from '../../model/picture.ts';
-import { card, layOut } from './layout.ts';
+import { cardIn, layOut } from './layout.ts';
 import { Quiet } from './panel.tsx';
 import { ToneIcon } from './tone.tsx';
 
@@ -34,7 +34,7 @@ function MemberCard({ data: { member, isFollowed, ask } }: NodeProps<MemberNode>
           <bdi>{name}</bdi>
         </span>
       </span>
-      <span className="role">{role || 'no role known'}</span>
+      {role !== '' && <span className="role">{role}</span>}
       <span className="state">
         {[state, lag, restarts > 0 && `↻ ${restarts}`].filter(Boolean).join(' · ')}
       </span>
@@ -77,7 +77,7 @@ export function Members({ members, ask }: { members: readonly Member[]; ask(obje
     ...places.map(({ member, x, y }): MemberNode => {
       const isFollowed = members.some(({ follows }) => follows === member.name);
       const data = { member, isFollowed, ask: () => ask(`pod/${member.name}`) };
-      return { id: member.name, type: 'member', position: { x, y }, ...card, data };
+      return { id: member.name, type: 'member', position: { x, y }, ...cardIn(width), data };
     }),
   ];
   const edges = places.flatMap(({ member: { name, follows, lag }, isListed }): Edge[] => {
@@ -95,6 +95,7 @@ export function Members({ members, ask }: { members: readonly Member[]; ask(obje
           targetHandle: handle,
           type: 'smoothstep',
         },
+        ...{ pathOptions: { offset: 10, borderRadius: 8 } },
         ariaLabel: `${name} follows ${follows}`,
         markerEnd: { type: MarkerType.ArrowClosed, color: colour, width: 14, height: 14 },
         style: { stroke: colour, strokeWidth: 1.5, ...(isLate && { strokeDasharray: '4 4' }) },

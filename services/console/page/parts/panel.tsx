@@ -2,9 +2,19 @@ import { Group, Loader, Paper, Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 
 /** A part of a view, with its name. */
-export function Panel({ title, aside, children }: { title: string; aside?: ReactNode; children: ReactNode }) {
+export function Panel({
+  title,
+  aside,
+  className = '',
+  children,
+}: {
+  title: string;
+  className?: string;
+  aside?: ReactNode;
+  children: ReactNode;
+}) {
   return (
-    <Paper component="section" aria-label={title} withBorder p="md" miw={0}>
+    <Paper component="section" aria-label={title} className={className} withBorder p="md" miw={0}>
       <Group justify="space-between" gap="xs" mb="sm" mih={26}>
         <h2 className="label">{title}</h2>
         {aside}

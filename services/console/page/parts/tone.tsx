@@ -30,7 +30,13 @@ export const NeedBadge = ({ need: { tone, word } }: { need: Pick<Need, 'tone' | 
 const mostPips = 9;
 
 /** A pip for each member that counts: full where it serves. Beside them, how many more may be lost. */
-export function MarginMeter({ margin, members = [] }: { margin: Margin | undefined; members?: readonly Member[] }) {
+export function MarginMeter({
+  margin,
+  members = [],
+}: {
+  margin: Margin | undefined;
+  members?: readonly Member[];
+}) {
   if (!margin) return null;
   const spare = spareOf(margin);
   // Where each group must serve by itself, it is the margin of the one that has least.

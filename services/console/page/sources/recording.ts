@@ -1,5 +1,11 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { decodeLines, decodeRecording, type Recording, encodeRecording, type RecordingEntry } from '../../../../libs/engine/recording.ts';
+import {
+  decodeLines,
+  decodeRecording,
+  encodeRecording,
+  type Recording,
+  type RecordingEntry,
+} from '../../../../libs/engine/recording.ts';
 import { keyOf } from '../../../cli/records/entry.ts';
 import type { Address, Cluster } from '../../model/answers.ts';
 import { clusterAt, emptyPast, type Past, pastWith } from '../../model/past.ts';
@@ -37,10 +43,16 @@ export async function openRecording(file: File): Promise<{ source: Source; addre
 
 /** With the browser's own gzip and SHA-256, which are many times as fast as those in JavaScript. */
 async function decode(file: File): Promise<Recording> {
-  const unpacked = await new Response(file.stream().pipeThrough(new DecompressionStream('gzip'))).bytes().catch(() => undefined);
+  const unpacked = await new Response(file.stream().pipeThrough(new DecompressionStream('gzip')))
+    .bytes()
+    .catch(() => undefined);
   // The slow way says what is wrong with a file. And a page that came by plain HTTP is given no SHA-256.
-  if (unpacked?.at(-1) !== lineEnd || !isSecureContext) return decodeRecording(new Uint8Array(await file.arrayBuffer()));
-  const digesting = crypto.subtle.digest('SHA-256', unpacked.subarray(0, unpacked.lastIndexOf(lineEnd, -2) + 1));
+  if (unpacked?.at(-1) !== lineEnd || !isSecureContext)
+    return decodeRecording(new Uint8Array(await file.arrayBuffer()));
+  const digesting = crypto.subtle.digest(
+    'SHA-256',
+    unpacked.subarray(0, unpacked.lastIndexOf(lineEnd, -2) + 1),
+  );
   const [lines, decoder] = [[] as string[], new TextDecoder()];
   for (let start = 0, end = 0; start < unpacked.length; start = end + 1) {
     end = unpacked.indexOf(lineEnd, start);

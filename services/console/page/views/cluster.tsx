@@ -43,24 +43,18 @@ export function ClusterView({ source, address, view, cluster }: ClusterProps) {
   };
   return (
     <>
-      <div>
-        <Text size="sm" c="dimmed">
-          <Anchor href={linkTo()} inherit>
-            Clusters
-          </Anchor>{' '}
-          / {address.kube} / {namespace}
-        </Text>
-        <Group gap="4px 12px" mt={2}>
-          <Title order={1} size="h2" className="long">
-            {name}
-          </Title>
-          <NeedBadge need={picture.need} />
-          <Text size="sm" c="dimmed">
-            {engine} {picture.version}
+      <div className="heading">
+        <Group h={30} wrap="nowrap">
+          <Text size="sm" c="dimmed" truncate>
+            <Anchor href={linkTo()} inherit>
+              Clusters
+            </Anchor>{' '}
+            / {address.kube} / {namespace}
           </Text>
           {isLive && past && (
             <Button
               ml="auto"
+              flex="none"
               size="xs"
               variant="default"
               leftSection={<Download size={14} />}
@@ -69,6 +63,15 @@ export function ClusterView({ source, address, view, cluster }: ClusterProps) {
               Export
             </Button>
           )}
+        </Group>
+        <Group gap="4px 12px">
+          <Title order={1} size="h2" className="long">
+            {name}
+          </Title>
+          <NeedBadge need={picture.need} />
+          <Text size="sm" c="dimmed">
+            {engine} {picture.version}
+          </Text>
         </Group>
       </div>
       <Tabs value={view} onChange={(next) => goTo(address, next as View)} keepMounted={false}>

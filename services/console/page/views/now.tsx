@@ -33,19 +33,19 @@ export function NowView({ picture, backups, past, unread, lookBack }: NowProps) 
     <Stack>
       {blocked && <BlockedNote blocked={blocked} />}
       <div className="columns">
-        <Stack miw={0}>
+        <div className="column">
           <Panel title="Members" aside={<MarginMeter margin={margin} members={members} />}>
             <Members members={members} ask={(object) => setAbout({ object })} />
           </Panel>
-          <Panel title="Lately">
+          <Panel title="Lately" className="last">
             {past ? (
               <Story past={past} moment={last} around={[6, 0]} isMarked={false} go={lookBack} />
             ) : (
               unread
             )}
           </Panel>
-        </Stack>
-        <Stack miw={0}>
+        </div>
+        <div className="column">
           <Panel title="Conditions">
             <Conditions
               conditions={conditions.filter((each) => !ofBackups.includes(each))}
@@ -85,7 +85,7 @@ export function NowView({ picture, backups, past, unread, lookBack }: NowProps) 
               />
             )}
           </Panel>
-        </Stack>
+        </div>
       </div>
       <Drawer
         opened={about !== undefined}

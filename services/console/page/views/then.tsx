@@ -73,7 +73,7 @@ export function ThenView({ past, cursor, setCursor, isLive }: ThenProps) {
     </Panel>
   );
   const story = (
-    <Panel title="Around this moment">
+    <Panel title="Around this moment" className="last">
       <Story past={past} moment={moment} around={[4, 3]} isMarked go={go} />
     </Panel>
   );
@@ -137,10 +137,10 @@ export function ThenView({ past, cursor, setCursor, isLive }: ThenProps) {
       </Paper>
       {pinned === undefined ? (
         <div className="columns even">
-          <Stack miw={0}>
+          <div className="column">
             <Moment title="At this moment" past={past} moment={moment} ask={ask(moment)} />
             {story}
-          </Stack>
+          </div>
           {why}
         </div>
       ) : (
