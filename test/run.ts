@@ -45,8 +45,8 @@ const parts: Record<string, [title: string, command: string[]][]> = {
   pipeline: [['the pipeline, with the smallest engine', tests(4, 'test/pipeline/*.test.ts')]],
   e2e: [['end-to-end tests', [node, 'test/e2e/main.ts', ...(process.env['E2E']?.split(',') ?? [])]]],
   console: [
-    ['Chromium, which is installed once', [node, 'test/console/chromium.ts']],
-    ['the console, in a browser', tests(1, 'test/console/*.test.ts')],
+    ['Chromium, which is installed once, and the page', [node, 'test/console/prepare.ts']],
+    ['the console, in a browser', tests(2, 'test/console/*.test.ts')],
   ],
   faults: [
     ['faults, the quick part', [node, 'test/faults/main.ts', '--quick']],

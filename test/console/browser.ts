@@ -12,7 +12,7 @@ export interface Look {
 }
 
 /** Only there to end a broken test. */
-export const limitMs = Number(process.env.LIM ?? 180_000);
+export const limitMs = 180_000;
 
 /** Starts Chromium for the tests of a file. A page that it opens fails its test by any error, and by asking anybody but its server. */
 export async function openBrowser(): Promise<
@@ -78,7 +78,7 @@ export async function drop(page: Page, path: string): Promise<void> {
 }
 
 /**
- * Shows that a view fits its screen. With PICTURES=docs/console its picture is written there; with EVERY_LOOK=1 besides, one of
+ * Shows that a view fits its screen. With PICTURES=docs/console its picture is written there; with its name in EVERY_LOOK besides, one of
  * each size in light and dark.
  */
 export async function picture(page: Page, name: string): Promise<void> {
@@ -91,7 +91,7 @@ export async function picture(page: Page, name: string): Promise<void> {
   await fits();
   if (folder === undefined) return;
   await take(name, false);
-  if (!process.env['EVERY_LOOK']) return;
+  if (!process.env['EVERY_LOOK']?.split(',').includes(name)) return;
   const [before, wasDark] = [
     page.viewportSize(),
     await page.evaluate('matchMedia("(prefers-color-scheme: dark)").matches'),

@@ -9,7 +9,7 @@ import type { Page } from 'playwright-core';
 import { encodeRecording, type RecordingEntry } from '../../libs/engine/recording.ts';
 import { readRecording, writeRecording } from '../../services/cli/records/file.ts';
 import { until } from '../wait.ts';
-import { button, drop, membersIn, openBrowser, part, picture } from './browser.ts';
+import { button, drop, limitMs, membersIn, openBrowser, part, picture } from './browser.ts';
 import { folder, quorate } from './command.ts';
 
 /** The page as a file, with no server at all, on the recording of a real run: a person deletes a pod of a cluster of three. */
@@ -22,7 +22,7 @@ const moment = (page: Page) => page.getByLabel('Moment', { exact: true });
 const names = async (page: Page) =>
   (await membersIn(part(page, 'At this moment'))).map((member) => member.split(':')[0]).join();
 const untilMembers = (page: Page, wanted: string) =>
-  until(`the members are ${wanted}`, async () => (await names(page)) === wanted);
+  until(`the members are ${wanted}`, async () => (await names(page)) === wanted, limitMs);
 const mark = (page: Page, label: string) => page.locator(`.vis-item span[title^="${label}"]`).first();
 
 test('a dropped recording has lanes that zoom; the picture moves along, and each mark tells why', async (t) => {

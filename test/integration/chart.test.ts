@@ -7,6 +7,7 @@ import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { modelFields } from '../../libs/kube/models.ts';
 import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import { settings } from '../../libs/service/config.ts';
+import { consoleSettings } from '../../services/console/settings.ts';
 import { watcherSettings } from '../../services/watcher/settings.ts';
 import { workerSettings } from '../../services/worker/settings.ts';
 import {
@@ -33,6 +34,7 @@ const cases: [what: string, rendering: Parameters<typeof render>][] = [
   ['traces', [{ tracing: { endpoint: 'http://collector:4318', share: 0.1, existingSecret: 'headers' } }]],
   ['two namespaces', [{ namespaces: ['databases', 'more'], clusterWide: 'annotated' }]],
   ['several Kubernetes clusters', [{ kubes: { enabled: true }, namespaces: ['databases'] }]],
+  ['the console', [{ console: { enabled: true, fromNamespaces: ['ingress'] }, kubes: { enabled: true } }]],
   ['OpenShift', [{ runAsUser: null }]],
   ['nothing but the services', [{ ...existingServers, ...noExtras() }]],
 ];
@@ -201,7 +203,12 @@ describe('the chart', () => {
 
   eachContainer('sets only what the service reads, to what it takes', (container, { kind, spec }) => {
     if (kind !== 'Deployment') return;
-    const schemas = { watcher: watcherSettings, worker: workerSettings, observer: settings };
+    const schemas = {
+      watcher: watcherSettings,
+      worker: workerSettings,
+      observer: settings,
+      console: consoleSettings,
+    };
     const schema = schemas[container.name as keyof typeof schemas];
     const environment = (container.env ?? []).filter(({ name }) => name !== 'LOG_LEVEL');
     const mounts = (container.volumeMounts ?? []).map(({ mountPath }) => mountPath);

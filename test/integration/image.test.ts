@@ -95,6 +95,25 @@ test('has the command line, for a pod whose account may read clusters', async (t
   await assert.rejects(quorate('up'), /run it in a checkout/);
 });
 
+test('has the page of the console, and not what builds it', async (t) => {
+  const [{ api }, nats] = await Promise.all([startEmptyApi(t), startNats()]);
+  t.after(() => nats.stop());
+  const account = createServiceAccount(api);
+  t.after(account.remove);
+  const service = startService(t, contained(['node', '/app/services/console/main.ts'], account), {
+    ...account.environment,
+    ...{ PATH: '/usr/local/bin:/usr/bin', NATS_URL: nats.url, QUORATE_CONSOLE_PORT: '0' },
+  });
+  await until('it is ready', async () => (await service.get('/readyz'))?.status === 200);
+  const { port } = await until('it tells its port', () => service.log().find(({ port }) => port));
+  assert.match(await (await fetch(`http://127.0.0.1:${port}/`)).text(), /<title>Quorate</);
+  assert.deepEqual(
+    globSync(['node_modules/{esbuild,react}', 'services/console/page'], { cwd: join(root, 'app') }),
+    [],
+  );
+  assert.equal(await service.stop(), 0);
+});
+
 test('docs/metrics.md has the metrics that there are', () => {
   const rows = [...told]
     .sort(([one], [other]) => (one < other ? -1 : 1))

@@ -1,4 +1,5 @@
 import { isMap, isNode, isScalar, isSeq, type Node, parseDocument } from 'yaml';
+import { messageOf } from '../../../libs/errors/catalogue.ts';
 import type { ResourceDefinition } from '../../../libs/kube/definition.ts';
 import { type Schema, structuralSchemaOf } from '../../../libs/kube/schema.ts';
 
@@ -21,7 +22,14 @@ export function problemsIn(text: string, resource: ResourceDefinition): Problem[
   if (document.errors.length > 0)
     return document.errors.map(({ pos: [from, to], message }) => ({ from, to, message }));
   if (!isMap(document.contents)) return [{ from: 0, to: text.length, message: 'This is no resource.' }];
-  const read = resource.spec.safeParse((document.toJS() as { spec?: unknown }).spec ?? {});
+  let written: { spec?: unknown };
+  try {
+    written = document.toJS();
+  } catch (error) {
+    // An alias that leads nowhere is found only now.
+    return [{ from: 0, to: text.length, message: messageOf(error) }];
+  }
+  const read = resource.spec.safeParse(written.spec ?? {});
   const refused = (read.error?.issues ?? []).map(({ path: within, message }) => {
     const path = ['spec', ...within];
     // A field that is missing has no place: the nearest that has one stands for it.

@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { gzipSync } from 'node:zlib';
+import type { Writable } from 'node:stream';
+import { constants, createGzip, gzipSync } from 'node:zlib';
 import { z } from 'zod';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { Log } from '../../../libs/service/log.ts';
@@ -55,7 +56,7 @@ const always = {
 /** Listens until the signal is aborted, and returns the port. Throws CONFIG_INVALID where that cannot be had. */
 export async function serveConsole(options: HttpOptions): Promise<number> {
   const { page, port, isLocal, log, signal } = options;
-  const packed = gzipSync(page);
+  const packed = isLocal ? Buffer.from(page) : gzipSync(page);
   const server = createServer((request, response) => {
     response.setHeaders(new Map(Object.entries(always)));
     const ended = new AbortController();
@@ -86,8 +87,9 @@ async function answer(
   const { host = '', origin, authorization = '' } = headers;
   if (isLocal && !/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host))
     throw new QuorateError('CONSOLE_REFUSED', 'it answers to 127.0.0.1 and localhost alone');
+  // Records shrink to a small part of their size, which a phone is glad of.
+  const isPacked = !isLocal && /\bgzip\b/.test(String(headers['accept-encoding']));
   if (method === 'GET' && url.split('?')[0] === '/') {
-    const isPacked = /\bgzip\b/.test(String(headers['accept-encoding']));
     response.writeHead(200, {
       'content-type': 'text/html; charset=utf-8',
       ...(isPacked && { 'content-encoding': 'gzip' }),
@@ -104,12 +106,39 @@ async function answer(
   if (token === undefined) throw new QuorateError('CONSOLE_UNKNOWN_USER', 'there is no token');
   const asked = { ...(await questionOf(request)), token, signal };
   if (ask) return send(response, 200, await ask(asked));
-  for await (const line of stream?.(asked) ?? []) {
-    if (!response.headersSent)
-      response.writeHead(200, { 'content-type': 'application/x-ndjson', 'x-accel-buffering': 'no' });
-    if (!response.write(`${JSON.stringify(line)}\n`)) await once(response, 'drain', { signal });
+  if (stream) await sendLines(response, stream(asked), isPacked, signal);
+}
+
+async function sendLines(
+  response: ServerResponse,
+  lines: AsyncIterable<object>,
+  isPacked: boolean,
+  signal: AbortSignal,
+): Promise<void> {
+  const packer = isPacked ? createGzip({ level: 1 }) : undefined;
+  const out: Writable = packer ?? response;
+  let flush: NodeJS.Timeout | undefined;
+  signal.addEventListener('abort', () => packer?.destroy(), { once: true });
+  for await (const line of lines) {
+    signal.throwIfAborted();
+    if (!response.headersSent) {
+      const encoding = isPacked && { 'content-encoding': 'gzip' };
+      response.writeHead(200, {
+        'content-type': 'application/x-ndjson',
+        'x-accel-buffering': 'no',
+        ...encoding,
+      });
+      packer?.pipe(response);
+    }
+    if (!out.write(`${JSON.stringify(line)}\n`)) await once(out, 'drain', { signal });
+    flush ??=
+      packer &&
+      setTimeout(() => {
+        flush = undefined;
+        if (packer.writable) packer.flush(constants.Z_SYNC_FLUSH);
+      }, 20);
   }
-  response.end();
+  out.end();
 }
 
 async function questionOf(request: IncomingMessage): Promise<z.infer<typeof question>> {
@@ -128,9 +157,9 @@ async function questionOf(request: IncomingMessage): Promise<z.infer<typeof ques
 
 const statuses: Record<string, number> = { CONSOLE_UNKNOWN_USER: 401, CONSOLE_REFUSED: 403 };
 
-/** A stream that has begun only ends: the page asks again, and is told why then. */
+/** A stream that has begun is only cut: the page asks again, and is told why then. */
 function refuse(response: ServerResponse, error: unknown): void {
-  if (response.headersSent) return void response.end();
+  if (response.headersSent) return void response.destroy();
   const known = error instanceof QuorateError ? error : undefined;
   const { code = 'UNEXPECTED', message = 'the console has failed', help = 'Its log says why.' } = known ?? {};
   send(response, statuses[code] ?? (!known ? 500 : known.retryable ? 503 : 422), {

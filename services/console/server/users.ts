@@ -19,7 +19,7 @@ export interface User {
 export type Users = (token: string) => Promise<User>;
 
 /** A right that was taken away, or a token, counts for at most so long, in milliseconds. */
-const knownForMs = 15_000;
+const knownForMs = 10_000;
 /** Beyond so many answers, those that count no more are thrown away. */
 const mostAnswers = 1000;
 

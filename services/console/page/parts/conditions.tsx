@@ -10,6 +10,8 @@ type Condition = Picture['conditions'][number];
 /** What a condition means where it holds, and where it does not. Where nothing stands, that is no news. */
 const meanings: Record<string, Partial<Record<Condition['status'], [Tone, string]>>> = {
   Available: { True: ['good', 'Clients are served'], False: ['bad', 'Clients are not served'] },
+  // It says the same as Available.
+  Ready: {},
   Blocked: { True: ['bad', 'Quorate does not go on'] },
   Recovering: { True: ['warning', 'It is recovering'] },
   Degraded: { True: ['warning', 'Something hinders it'] },
@@ -40,7 +42,9 @@ export function Conditions({
   conditions: readonly Condition[];
   ask(condition: string): void;
 }) {
-  const calm = conditions.filter((condition) => !meaningOf(condition)).map(({ type }) => type.toLowerCase());
+  const calm = conditions
+    .filter((condition) => condition.status === 'False' && !meaningOf(condition))
+    .map(({ type }) => type.toLowerCase());
   return (
     <div className="rows">
       {conditions.map((condition) => {

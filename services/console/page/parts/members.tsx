@@ -63,6 +63,14 @@ const still = {
 export function Members({ members, ask }: { members: readonly Member[]; ask(object: string): void }) {
   const { ref, width } = useElementSize();
   const { height, frames, places } = layOut(members, width);
+  const card = cardIn(width);
+  // Said and not measured, or arrows would be gone for a moment whenever something changes.
+  const handles = [
+    { id: 'top', type: 'target', position: Position.Top, x: card.width / 2, y: -3 },
+    { id: 'side', type: 'target', position: Position.Left, x: -3, y: card.height / 2 },
+    { id: 'top', type: 'source', position: Position.Bottom, x: card.width / 2, y: card.height + 2 },
+    { id: 'side', type: 'source', position: Position.Bottom, x: 20, y: card.height + 2 },
+  ] satisfies Node['handles'];
   const nodes = [
     ...frames.map(
       ({ group, x, y, ...size }): GroupNode => ({
@@ -77,7 +85,7 @@ export function Members({ members, ask }: { members: readonly Member[]; ask(obje
     ...places.map(({ member, x, y }): MemberNode => {
       const isFollowed = members.some(({ follows }) => follows === member.name);
       const data = { member, isFollowed, ask: () => ask(`pod/${member.name}`) };
-      return { id: member.name, type: 'member', position: { x, y }, ...cardIn(width), data };
+      return { id: member.name, type: 'member', position: { x, y }, ...card, measured: card, handles, data };
     }),
   ];
   const edges = places.flatMap(({ member: { name, follows, lag }, isListed }): Edge[] => {

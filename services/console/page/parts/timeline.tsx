@@ -169,15 +169,16 @@ function itemOf(
   id: number,
   next: Mark | undefined,
   pixelMs: number,
-  { untilMs }: Span,
+  { fromMs, untilMs }: Span,
 ): vis.DataItem {
   const { lane, timeMs, endMs, tone, label, count } = mark;
-  const room = ((next?.lane === lane ? next.timeMs : untilMs) - timeMs) / pixelMs - 22;
+  const roomEndMs = endMs ?? (next?.lane === lane ? next.timeMs : untilMs);
+  const room =
+    (Math.min(roomEndMs, untilMs) - Math.max(timeMs, fromMs)) / pixelMs - (endMs === undefined ? 22 : 8);
   const [whole, short] = count > 1 ? [`${label} +${count - 1}`, `${count}`] : [label, ''];
   // As an element, since the library would take a text for HTML.
   const content = document.createElement('span');
-  content.textContent =
-    endMs !== undefined ? label : ([whole, short].find(({ length }) => length * letterWidth < room) ?? '');
+  content.textContent = [whole, short].find(({ length }) => length * letterWidth < room) ?? '';
   content.title = whole;
   const shape = endMs === undefined ? { type: 'point' } : { type: 'range', end: endMs };
   return {

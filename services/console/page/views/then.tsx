@@ -150,12 +150,14 @@ export function ThenView({ past, cursor, setCursor, isLive }: ThenProps) {
             past={past}
             moment={earlier}
             ask={ask(earlier)}
+            isBrief
           />
           <Moment
             title={`After: ${timeAt(past, later).slice(11)}`}
             past={past}
             moment={later}
             ask={ask(later)}
+            isBrief
           />
           <Differences past={past} earlier={earlier} later={later} />
           {why}
@@ -166,6 +168,7 @@ export function ThenView({ past, cursor, setCursor, isLive }: ThenProps) {
 }
 
 function Moment({
+  isBrief,
   title,
   past,
   moment,
@@ -174,6 +177,8 @@ function Moment({
   title: string;
   past: Past;
   moment: number;
+  /** Without its conditions, where these are compared below. */
+  isBrief?: true;
   ask(about: About): void;
 }) {
   const { need, members, margin, conditions, blocked } = useMemo(() => {
@@ -192,7 +197,7 @@ function Moment({
     >
       <Stack gap="xs">
         <Members members={members} ask={(object) => ask({ object })} />
-        <Conditions conditions={conditions} ask={(condition) => ask({ condition })} />
+        {!isBrief && <Conditions conditions={conditions} ask={(condition) => ask({ condition })} />}
         {blocked && <BlockedNote blocked={blocked} />}
       </Stack>
     </Panel>
@@ -204,7 +209,13 @@ function Differences({ past, earlier, later }: { past: Past; earlier: number; la
     () => compare(clusterAt(past, earlier), clusterAt(past, later)),
     [past, earlier, later],
   );
-  const body = contrasts.map(({ what, before, after }) => [<b key={what}>{what}</b>, before, after]);
+  const body = contrasts.map(({ what, before, after }) => [
+    <b key={what} className="point">
+      {what}
+    </b>,
+    before,
+    after,
+  ]);
   return (
     <Panel title="What differs">
       {body.length > 0 ? (

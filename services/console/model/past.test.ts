@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { idOf } from '../../cli/records/entry.ts';
+import { readRecording } from '../../cli/records/file.ts';
+import { createTeller, inOrder } from '../../cli/story/story.ts';
+import { emptyPast, pastWith, storyAt } from './past.ts';
+import { why } from './why.ts';
+
+const { entries } = await readRecording(
+  join(import.meta.dirname, '../../cli/story/testing/pod-replaced.quorate'),
+);
+const past = pastWith(emptyPast('etcd/default/db'), entries);
+
+test('records that come one by one, late and twice, are the same past', () => {
+  const grown = [...entries, ...entries].reduce(
+    (before, entry) => pastWith(before, [entry]),
+    emptyPast(past.key),
+  );
+  assert.deepEqual(grown.records.map(idOf), past.records.map(idOf));
+});
+
+test('each record by itself is told as in the whole story', () => {
+  const tell = createTeller();
+  for (const [moment, told] of inOrder(entries).flatMap(tell).entries()) {
+    // What woke a pass is told by the chain.
+    assert.deepEqual({ ...storyAt(past, moment), wokenBy: [] }, { ...told, wokenBy: [] });
+  }
+});
+
+test('every record and every step has an answer to why', () => {
+  for (const [moment, record] of past.records.entries()) {
+    const steps = 'decision' in record ? record.decision.steps.map((_, step) => ({ step })) : [];
+    for (const about of [undefined, ...steps])
+      assert.ok(why(past, moment, about).parts[0]?.causes[0], `${moment}: ${idOf(record)}`);
+  }
+});
