@@ -3,7 +3,6 @@ import { test } from 'node:test';
 import type { Engine } from '../../../libs/engine/contract.ts';
 import { forecast } from '../../../libs/engine/forecast.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
-import { storyOf } from '../../../libs/engines/postgres/testing/story.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { createMemoryKube } from '../../../libs/kube/memory-kube.ts';
 import { byNeed, gonePicture, needOf } from './picture.ts';
@@ -11,18 +10,6 @@ import { byNeed, gonePicture, needOf } from './picture.ts';
 /** The facts of a new cluster of three that has come to rest in a simulated world. */
 async function factsAtRest(engine: Engine, asked: object): Promise<unknown> {
   const { name } = engine;
-  // Its replicas find the primary by a service, which only the world of its own stories has.
-  if (name === 'postgres') {
-    const story = await storyOf(asked);
-    const [resource] = story.node.kube.kept(resourceTypeOf(engine.resource));
-    const key = { engine: name, namespace: 'default', name: 'example' };
-    return story.engine.observe({
-      key,
-      kube: story.node.kube,
-      resource,
-      signal: new AbortController().signal,
-    });
-  }
   const { group, version, kind } = engine.resource;
   const [kube, key] = [createMemoryKube(), { engine: name, namespace: 'default', name: 'db' }];
   const written = {
@@ -53,7 +40,6 @@ const databases: [name: string, spec: object, lag: string | undefined][] = [
   ['mysql', { members: 3 }, 'in step'],
   ['mongodb', {}, 'in step'],
   ['kafka', {}, 'in step'],
-  ['postgres', {}, undefined],
   ['redis', { shards: 1, replicas: 2 }, undefined],
   ['zookeeper', {}, undefined],
   ['nats', {}, undefined],
@@ -77,6 +63,23 @@ for (const [name, spec, lag] of databases) {
     ]);
   });
 }
+
+test('postgres: a replica follows whom it names, and is cut off while it does not hear that one', () => {
+  const said = (follows: string | null, isLinked: boolean) => ({
+    ok: true,
+    value: { isPrimary: follows === null, follows, isLinked },
+  });
+  const members = {
+    a: said(null, false),
+    b: said('a', true),
+    c: said('a', false),
+    d: { ok: false, error: 'silent' },
+  };
+  assert.deepEqual(engineOf('postgres')?.ties?.({ members }), {
+    ...{ a: {}, b: { follows: 'a', lag: undefined } },
+    ...{ c: { follows: 'a', lag: 'cut off' }, d: {} },
+  });
+});
 
 test('who needs a person most is first, and of two alike the one with fewer to spare', () => {
   const pictureWith = (serving: number, phase: string, holding: Record<string, string>) => {

@@ -117,7 +117,11 @@ async function sendLines(
 ): Promise<void> {
   const packer = isPacked ? createGzip({ level: 1 }) : undefined;
   const out: Writable = packer ?? response;
-  let flush: NodeJS.Timeout | undefined;
+  let isFlushDue = false;
+  const flush = () => {
+    isFlushDue = false;
+    if (packer?.writable) packer.flush(constants.Z_SYNC_FLUSH);
+  };
   signal.addEventListener('abort', () => packer?.destroy(), { once: true });
   for await (const line of lines) {
     signal.throwIfAborted();
@@ -131,12 +135,9 @@ async function sendLines(
       packer?.pipe(response);
     }
     if (!out.write(`${JSON.stringify(line)}\n`)) await once(out, 'drain', { signal });
-    flush ??=
-      packer &&
-      setTimeout(() => {
-        flush = undefined;
-        if (packer.writable) packer.flush(constants.Z_SYNC_FLUSH);
-      }, 20);
+    // Lines that come together are packed together.
+    if (packer && !isFlushDue) setTimeout(flush, 20);
+    isFlushDue = true;
   }
   out.end();
 }
