@@ -128,11 +128,12 @@ export function Timeline({ past, moment, pinned, go, children }: TimelineProps) 
   }, [line, pinnedMs]);
 
   const zoom = (factor: number) => {
-    const { fromMs, untilMs } = factor === 0 || !shown ? wholeSpan(past) : shown;
+    if (!line) return;
     showsAll.current = factor === 0;
-    const halfMs = ((untilMs - fromMs) * factor) / 2;
-    const [start, end] = factor === 0 ? [fromMs, untilMs] : [timeMs - halfMs, timeMs + halfMs];
-    line?.setWindow(start, end, { animation: false });
+    const [{ fromMs, untilMs }, { start, end }] = [wholeSpan(past), line.getWindow()];
+    const halfMs = ((end.getTime() - start.getTime()) * factor) / 2;
+    if (factor === 0) line.setWindow(fromMs, untilMs, { animation: false });
+    else line.setWindow(timeMs - halfMs, timeMs + halfMs, { animation: false });
   };
   const zooms = [
     ['Zoom in', ZoomIn, 1 / 3],
