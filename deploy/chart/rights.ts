@@ -1,6 +1,6 @@
 import type { Engine } from '../../libs/engine/contract.ts';
 import { definitionsOf } from '../../libs/engine/definitions.ts';
-import type { ResourceType } from '../../libs/kube/object.ts';
+import { type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import { backupResource } from '../../libs/members/backup/resource.ts';
 import { presetResource } from '../../libs/members/preset/resource.ts';
 import { restoreResource } from '../../libs/members/restore/resource.ts';
@@ -72,6 +72,10 @@ const template = (name: string, rules: Rule[]): string =>
 
 export function rightsTemplates(engines: readonly Engine[]): string {
   const kinds = engines.map(({ resource }) => resource);
+  const shown = [
+    ...engines.filter(({ roles }) => roles !== undefined).map(({ resource }) => resource),
+    backupResource,
+  ];
   const made = [...engines.flatMap(({ creates = [] }) => creates), backupResource, restoreResource];
   const owned: ResourceType[] = engines.flatMap((engine) => engine.owned);
   const definitions = definitionsOf(engines);
@@ -132,6 +136,7 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         why: 'To tell why an issuer makes none.',
       },
     ]),
+    template('console.engineRules', rulesFor([...shown, resourceTypes.pod], ['list', 'watch'])),
     template('observer.engineRules', [...rulesFor(kinds, ['get']), ...rulesFor(kinds, ['patch'], '/status')]),
   ].join('');
 }

@@ -10,6 +10,7 @@ import { addPlan } from './commands/plan.ts';
 import { addRecover } from './commands/recover.ts';
 import { addReplay } from './commands/replay.ts';
 import { addStatus } from './commands/status.ts';
+import { addUi } from './commands/ui.ts';
 import { addUp } from './commands/up.ts';
 import { addUpgrade } from './commands/upgrade.ts';
 import { addUsage } from './commands/usage.ts';
@@ -30,6 +31,7 @@ export async function runProgram(argv: string[]): Promise<number> {
   addUp(program);
   addNew(program);
   addStatus(program);
+  addUi(program);
   addEvents(program);
   addWhy(program);
   addUsage(program);

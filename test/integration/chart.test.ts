@@ -7,6 +7,7 @@ import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { modelFields } from '../../libs/kube/models.ts';
 import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import { settings } from '../../libs/service/config.ts';
+import { consoleSettings } from '../../services/console/settings.ts';
 import { watcherSettings } from '../../services/watcher/settings.ts';
 import { workerSettings } from '../../services/worker/settings.ts';
 import {
@@ -40,6 +41,7 @@ const cases: [what: string, rendering: Parameters<typeof render>][] = [
   ['two namespaces', [{ namespaces: ['databases', 'more'], clusterWide: 'annotated' }]],
   ['several Kubernetes clusters', [{ kubes: { enabled: true }, namespaces: ['databases'] }]],
   ['usage', [{ usage: { everyMinutes: 60 } }]],
+  ['the console', [{ console: { enabled: true, fromNamespaces: ['ingress'] }, kubes: { enabled: true } }]],
   ['OpenShift', [{ runAsUser: null }]],
   ['nothing but the services', [{ ...existingServers, ...noExtras() }]],
 ];
@@ -228,6 +230,7 @@ describe('the chart', () => {
       worker: workerSettings,
       observer: settings,
       operator: workerSettings,
+      console: consoleSettings,
     };
     const schema = schemas[container.name as keyof typeof schemas];
     const environment = (container.env ?? []).filter(({ name }) => name !== 'LOG_LEVEL');

@@ -6,6 +6,7 @@ import { begin, clientFile, clientPort, dataFolder, restore, tlsFolder } from '.
 import { type MysqlSpec, mostMembers, mysqlResource } from './resource.ts';
 import { hasMajority, isServing, type MysqlSaid } from './said.ts';
 import { takes } from './settings.ts';
+import { tie } from './tie.ts';
 
 /** What clients look for: the label of the members, and the ends of their services' names. */
 export const roles = { primary: 'primary', replica: 'replica' };
@@ -22,6 +23,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
     said.ok && hasMajority(said.value) ? said.value.group.map(({ name }) => name) : undefined,
   serves: (said) => said.ok && isServing(said.value),
   needed: majorityOf,
+  tie,
   role: (said) =>
     said.ok && isServing(said.value) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined,
   takes,

@@ -110,6 +110,22 @@
   verbs: [update]
 {{- end }}
 {{- end }}
+{{- define "quorate.console.engineRules" }}
+- apiGroups: [etcd.database.coreos.com]
+  resources: [etcdclusters]
+  verbs: [list, watch]
+- apiGroups: [quorate.io]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups]
+  verbs: [list, watch]
+- apiGroups: [mysql.oracle.com]
+  resources: [mysqlclusters]
+  verbs: [list, watch]
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [list, watch]
+{{- range .Values.engines }}
+{{- end }}
+{{- end }}
 {{- define "quorate.observer.engineRules" }}
 - apiGroups: [etcd.database.coreos.com]
   resources: [etcdclusters, etcdbackups, etcdrestores]
