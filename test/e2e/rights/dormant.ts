@@ -47,6 +47,14 @@ export const dormantRights: readonly DormantRight[] = [
     ...{ ...worker, apiGroup: 'quorate.io', resource, verb: 'create' },
     reason: 'Only where a backup becomes a cluster, which its life tells: in CI, in the sandbox.',
   })),
+  ...[
+    { apiGroup: 'quorate.io', resource: 'postgreses' },
+    { apiGroup: 'quorate.io', resource: 'mongodbs' },
+    { apiGroup: 'mysql.oracle.com', resource: 'mysqlclusters' },
+  ].map((kind) => ({
+    ...{ ...worker, ...kind, verb: 'create' },
+    reason: 'Only where a backup becomes a cluster, which its life tells: in CI, not in every run.',
+  })),
   ...['presets', 'upgrades'].flatMap((resource) =>
     [
       { ...worker, resource, verb: 'get' },
