@@ -23,6 +23,8 @@ export interface Delays {
 const inFlight = 16;
 /** How long to wait for records that may not come, since some events are named by none. */
 const lastRecordsMs = 10_000;
+/** On a full machine the watcher may be minutes behind. */
+const storeLimitMs = 600_000;
 const annotation = 'bench.quorate.io/tick';
 
 /**
@@ -54,13 +56,14 @@ export async function measureDelays(
     ...{ url: natsUrl, name: 'bench', streams: 'as they are', log, signal: stop.signal },
   });
   const stamped = new Map<string, number>();
-  await until('every event is stored', async () => {
+  const areStored = async () => {
     for await (const { payload } of bus.read({ stream: 'events', since, signal: stop.signal })) {
       const { id, time } = JSON.parse(payload) as { id: string; time: string };
       if (ours.has(id)) stamped.set(id, Date.parse(time));
     }
     return stamped.size === ours.size;
-  });
+  };
+  await until('every event is stored', areStored, storeLimitMs);
   await untilQuiet(stand, clusters.length);
   const delays = new Map<string, number>();
   // The workers may still have to hear of an event, or to send the last records.
