@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { until } from '../../wait.ts';
 import { realBenchOf } from '../bench/bench.ts';
+import { clusterOperator } from '../bench/cluster.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';
+import { createKubectl } from '../bench/kubectl.ts';
 import { createCluster } from '../cluster.ts';
 import { morePasses } from '../passes.ts';
 import { openStage } from '../stage.ts';
@@ -60,6 +62,9 @@ test('Quorate becomes one pod and several again, under a cluster that notices no
   await other.finish();
 
   await resize('replicated');
+  // The small pod has no service for Redis, so that one is new, and has another address.
+  const kubectl = createKubectl(process.env['KUBECTL'] ?? 'kubectl', stage.kubeconfigPath);
+  stage.operator = await clusterOperator(kubectl, namespace);
   assert.doesNotMatch(await stage.kubectl('get', 'pods', ...here, '--output', 'name'), /operator/);
   await remembers('deployment/quorate-worker');
   await morePasses(stage, watched, 'kept', 1);
