@@ -1,115 +1,12 @@
 import { z } from 'zod';
 import { clusterWideAnnotations } from '../../libs/engines/index.ts';
+import { group, image, resources, text, url } from './fields.ts';
+import { nats, redis } from './server-values.ts';
 
 /**
  * The values of the Helm chart: their types, defaults and descriptions. `values.yaml`, `values.schema.json` and
  * `docs/values.md` are written from here by "npm run generate".
  */
-
-const group = <Shape extends z.ZodRawShape>(description: string, shape: Shape) =>
-  z
-    .strictObject(shape)
-    // Helm merges what is given with the defaults, so an empty group is one with all its defaults.
-    .prefault({} as never)
-    .describe(description);
-
-const text = (description: string) => z.string().default('').describe(description);
-
-/** Credentials in a URL would be in everybody's sight; they belong into a Secret. */
-const url = (pattern: RegExp, description: string) =>
-  z.string().regex(pattern).default('').describe(description);
-
-const quantities = z.record(z.string(), z.union([z.string(), z.number()]));
-
-const resources = (requests: Record<string, string>, limits: Record<string, string>) =>
-  group('What the container asks for, and the most it gets.', {
-    requests: quantities.default(requests).describe('What the scheduler reserves.'),
-    limits: quantities
-      .default(limits)
-      .describe('Above the memory it is restarted, above the CPU slowed down.'),
-  });
-
-const image = (repository: string, tag: string, tagDescription = 'Tag.') => ({
-  repository: z.string().min(1).default(repository).describe('Image without its tag.'),
-  tag: z.string().default(tag).describe(tagDescription),
-  pullPolicy: z
-    .enum(['Always', 'IfNotPresent', 'Never'])
-    .default('IfNotPresent')
-    .describe('When nodes fetch the image.'),
-});
-
-const persistence = group('The claim of the bundled NATS, for the history that people ask about.', {
-  enabled: z
-    .boolean()
-    .default(true)
-    .describe(
-      'Whether there is one. Without, the history ends with each pod. Quorate itself needs none, so this can be changed at any time; turning it off deletes the claim.',
-    ),
-  size: z.string().default('4Gi').describe('Its size; the streams reserve 2.1 GiB of it.'),
-  storageClass: text("Its storage class; empty: the cluster's default."),
-  chown: z
-    .boolean()
-    .default(true)
-    .describe(
-      'Whether the pod first makes the volume its own, as root with no capability but CHOWN, since hostPath and NFS ignore `fsGroup`. Turn it off in a namespace for `restricted` pods.',
-    ),
-});
-
-const tls = (server: string) =>
-  group(`Certificates for TLS to an existing ${server}.`, {
-    existingSecret: text(
-      'Name of the Secret that holds them. Not needed where a public authority vouches for the server.',
-    ),
-    caKey: z
-      .string()
-      .default('ca.crt')
-      .describe(
-        'Key in the Secret of the authorities (PEM) that may vouch for the server; empty: those of Node.',
-      ),
-    certKey: text('Key in the Secret of the certificate (PEM) that Quorate shows, for mutual TLS.'),
-    keyKey: text('Key in the Secret of the private key (PEM) of that certificate.'),
-  });
-
-const nats = group('NATS with JetStream: the message bus.', {
-  url: url(
-    /^((nats|tls):\/\/[^@,\s]+(,(nats|tls):\/\/[^@,\s]+)*)?$/,
-    'URLs of an existing NATS, separated by commas, without credentials: `nats://…`, or `tls://…` for TLS. Empty: one is installed for Quorate, a single server.',
-  ),
-  auth: group('Credentials for an existing NATS.', {
-    existingSecret: text('Name of the Secret that holds them; empty: none are needed.'),
-    userKey: text('Key in the Secret of the user name.'),
-    passwordKey: text('Key in the Secret of the password.'),
-    tokenKey: text('Key in the Secret of a token, instead of user and password.'),
-    credsKey: text(
-      'Key in the Secret of a credentials file (JWT and seed), as `nsc generate creds` writes it.',
-    ),
-  }),
-  tls: tls('NATS'),
-  image: group(
-    'Image of the bundled NATS; any that has `nats-server`, `sh`, `sleep` and `chown` on its PATH.',
-    image('docker.io/library/nats', '2.11.16-alpine'),
-  ),
-  persistence,
-  resources: resources({ cpu: '50m', memory: '64Mi' }, { cpu: '1', memory: '512Mi' }),
-});
-
-const redis = group('Redis: the queue of tasks.', {
-  url: url(
-    /^(rediss?:\/\/[^@,\s]+)?$/,
-    'URL of an existing Redis: `redis://…`, or `rediss://…` for TLS, without credentials. It must not evict (maxmemory-policy noeviction). Empty: one is installed for Quorate, a single server.',
-  ),
-  auth: group('Credentials for an existing Redis.', {
-    existingSecret: text('Name of the Secret that holds them; empty: none are needed.'),
-    usernameKey: text('Key in the Secret of the user name; not needed where only a password is set.'),
-    passwordKey: z.string().default('password').describe('Key in the Secret of the password.'),
-  }),
-  tls: tls('Redis'),
-  image: group(
-    'Image of the bundled Redis; any that has `redis-server` and `sleep` on its PATH.',
-    image('docker.io/library/redis', '7.2.11-alpine'),
-  ),
-  resources: resources({ cpu: '50m', memory: '64Mi' }, { cpu: '1', memory: '256Mi' }),
-});
 
 const autoscaling = group('More workers while tasks wait for one; needs the size `replicated`.', {
   enabled: z.boolean().default(false).describe('Whether the number of workers follows the load.'),

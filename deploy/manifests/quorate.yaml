@@ -7085,6 +7085,9 @@ spec:
           volumeMounts:
             - name: nats-claim
               mountPath: /data
+            - name: nats-no-token
+              mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              readOnly: true
       containers:
         - name: operator
           image: "quorate:0.1.0"
@@ -7210,6 +7213,9 @@ spec:
             - name: nats-config
               mountPath: /etc/nats
               readOnly: true
+            - name: nats-no-token
+              mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              readOnly: true
         - name: redis
           image: "docker.io/library/redis:7.2.11-alpine"
           imagePullPolicy: IfNotPresent
@@ -7269,12 +7275,19 @@ spec:
           volumeMounts:
             - name: redis-scratch
               mountPath: /data
+            - name: redis-no-token
+              mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              readOnly: true
       volumes:
         - name: nats-claim
           persistentVolumeClaim:
             claimName: quorate-nats
+        - name: nats-no-token
+          emptyDir: {}
         - name: nats-config
           configMap:
             name: quorate-nats
         - name: redis-scratch
+          emptyDir: {}
+        - name: redis-no-token
           emptyDir: {}

@@ -15,6 +15,7 @@ const { stage, watched } = seen;
 const { operatorNamespace: namespace } = realBenchOf(stage);
 const helm = helmOf(stage.bench);
 const here = ['--namespace', namespace];
+const tokenFolder = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 const resize = (size: string) =>
   helm(
@@ -54,6 +55,10 @@ test('Quorate becomes one pod and several again, under a cluster that notices no
   const pods = await stage.kubectl('get', 'pods', ...here, '--output', 'name');
   assert.match(pods, /^pod\/quorate-operator-0$/m);
   assert.doesNotMatch(pods, /nats|redis|worker/, 'it has begun when those had ended');
+  for (const server of ['nats', 'redis']) {
+    const listed = ['quorate-operator-0', '--container', server, '--', 'ls', tokenFolder];
+    assert.equal(await stage.kubectl('exec', ...here, ...listed), '', `${server} has no token`);
+  }
   await remembers('statefulset/quorate-operator');
   await morePasses(stage, watched, 'kept', 1);
   await assertUntouched(stage, 'kept', before);

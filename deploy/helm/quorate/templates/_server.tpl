@@ -121,6 +121,16 @@ spec:
   volumeMounts:
     - name: {{ include "quorate.serverVolume" . }}
       mountPath: /data
+    {{- with include "quorate.withoutToken" . }}{{ nindent 4 . }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* Beside the operator, a server must not have its rights. Kubernetes gives no token to a container that has a volume in its place. */}}
+{{- define "quorate.withoutToken" -}}
+{{- if include "quorate.isSmall" .root -}}
+- name: {{ .server }}-no-token
+  mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+  readOnly: true
 {{- end }}
 {{- end }}
 
@@ -174,6 +184,7 @@ spec:
       mountPath: /etc/{{ .server }}
       readOnly: true
     {{- end }}
+    {{- with include "quorate.withoutToken" . }}{{ nindent 4 . }}{{ end }}
 {{- end }}
 
 {{/* Its volumes, as items of a list. */}}
@@ -186,6 +197,10 @@ spec:
   {{- else }}
   emptyDir: {}
   {{- end }}
+{{- if include "quorate.isSmall" .root }}
+- name: {{ .server }}-no-token
+  emptyDir: {}
+{{- end }}
 {{- if .config }}
 - name: {{ .server }}-config
   configMap:

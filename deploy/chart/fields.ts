@@ -1,0 +1,35 @@
+import { z } from 'zod';
+
+/** What the values of the chart are made of. */
+
+export const group = <Shape extends z.ZodRawShape>(description: string, shape: Shape) =>
+  z
+    .strictObject(shape)
+    // Helm merges what is given with the defaults, so an empty group is one with all its defaults.
+    .prefault({} as never)
+    .describe(description);
+
+export const text = (description: string) => z.string().default('').describe(description);
+
+/** Credentials in a URL would be in everybody's sight; they belong into a Secret. */
+export const url = (pattern: RegExp, description: string) =>
+  z.string().regex(pattern).default('').describe(description);
+
+const quantities = z.record(z.string(), z.union([z.string(), z.number()]));
+
+export const resources = (requests: Record<string, string>, limits: Record<string, string>) =>
+  group('What the container asks for, and the most it gets.', {
+    requests: quantities.default(requests).describe('What the scheduler reserves.'),
+    limits: quantities
+      .default(limits)
+      .describe('Above the memory it is restarted, above the CPU slowed down.'),
+  });
+
+export const image = (repository: string, tag: string, tagDescription = 'Tag.') => ({
+  repository: z.string().min(1).default(repository).describe('Image without its tag.'),
+  tag: z.string().default(tag).describe(tagDescription),
+  pullPolicy: z
+    .enum(['Always', 'IfNotPresent', 'Never'])
+    .default('IfNotPresent')
+    .describe('When nodes fetch the image.'),
+});
