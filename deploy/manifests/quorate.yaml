@@ -6177,6 +6177,10 @@ spec:
                   type: string
                   pattern: ^[0-9A-Za-z][0-9A-Za-z._+-]{0,127}$
                   description: Their new spec.version. Of a kind that has none, the tag of spec.image.
+                allowMajor:
+                  default: false
+                  description: Clusters may go to another major version. Otherwise nothing begins if one would.
+                  type: boolean
                 selector:
                   default: {}
                   description: Only clusters with these labels. It chooses among those of its own namespace, and those that name

@@ -26,7 +26,7 @@ test('whatever is labelled when, one release that is there holds a resource, and
         metadata = mergePatch(metadata, patch) as ObjectMeta;
         const holding = releases.filter((release) => {
           const { why } = elsewhere(release, metadata) ?? {};
-          return why === undefined || why.startsWith('it goes');
+          return why === undefined || /^it (goes|stays)/.test(why);
         });
         assert.equal(holding.length, 1);
         if (holding[0] !== holder) assert.deepEqual({ ...each }, { passOf: holder });
@@ -35,4 +35,17 @@ test('whatever is labelled when, one release that is there holds a resource, and
       assert.equal(elsewhere(last, metadata), undefined);
     }),
   );
+});
+
+test('a release that has asked once, and is gone, gets nothing when it is chosen again', () => {
+  let metadata: ObjectMeta = { name: 'a' };
+  const choose = (label: string | null, passOf: string) => {
+    metadata = mergePatch(metadata, { labels: { [channelLabel]: label } }) as ObjectMeta;
+    const annotations = elsewhere(passOf, metadata)?.handOver ?? {};
+    metadata = mergePatch(metadata, { annotations }) as ObjectMeta;
+  };
+  choose('next', 'next');
+  choose(null, mainChannel);
+  choose('next', mainChannel);
+  assert.equal(elsewhere(mainChannel, metadata), undefined);
 });

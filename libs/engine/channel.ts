@@ -23,12 +23,19 @@ export interface Elsewhere {
 export function elsewhere(channel: string, { labels, annotations }: ObjectMeta): Elsewhere | undefined {
   const wanted = labels?.[channelLabel] || mainChannel;
   const holder = annotations?.[heldByAnnotation] || mainChannel;
-  const isAsked = annotations?.[askedByAnnotation] === wanted;
+  const asker = annotations?.[askedByAnnotation];
+  const isAsked = asker === wanted;
   if (holder !== channel) {
     const why = `the release of channel ${holder} holds it`;
     if (wanted !== channel || isAsked) return { why };
     return { why: `${why}, and that of ${channel} asks for it`, handOver: { [askedByAnnotation]: channel } };
   }
+  // That release may be gone by the time the label names it again.
+  if (asker && !isAsked)
+    return {
+      why: `it stays with the release of channel ${channel}: that of ${asker} is chosen no more`,
+      handOver: { [askedByAnnotation]: null },
+    };
   if (wanted === channel || !isAsked) return undefined;
   return {
     why: `it goes from the release of channel ${channel} to that of ${wanted}`,

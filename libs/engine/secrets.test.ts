@@ -78,3 +78,9 @@ test('tokens of different keys are no difference, those of one key are', () => {
   assert.equal(isSameText(tokenOf(canary, key), ''), false);
   assert.equal(isSameText('one', 'other'), false);
 });
+
+test('variables that were written as a map are hidden, too', () => {
+  const { env } = redact({ values: { pod: { env: { PASSWORD: canary, name: canary } } } }, key).values.pod;
+  assert.match(env.PASSWORD, token);
+  assert.match(env.name, token);
+});

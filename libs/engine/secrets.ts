@@ -1,8 +1,8 @@
 import { createHmac } from 'node:crypto';
 
 /**
- * Secrets are known by their place: the value of each environment variable, in any list under `env` or a name that ends
- * in `Env`, and the data of a Secret. Whatever looks after a cluster works with them as they are. Only what is kept or
+ * Secrets are known by their place: the value of each environment variable, in any list or map under `env` or a name that
+ * ends in `Env`, and the data of a Secret. Whatever looks after a cluster works with them as they are. Only what is kept or
  * sent is a redacted copy.
  */
 
@@ -58,9 +58,11 @@ function replaceSecrets(json: unknown, replace: Replace): unknown {
   return mapFields(json, (value, field) => {
     if (field === lastApplied) return undefined;
     if (isSecret && (field === 'data' || field === 'stringData')) return replaceAll(value, replace);
-    if (/^env$|Env$/.test(field) && Array.isArray(value))
-      return value.map((variable) => replaceInVariable(variable, replace));
-    return replaceSecrets(value, replace);
+    if (!/^env$|Env$/.test(field) || typeof value !== 'object') return replaceSecrets(value, replace);
+    // A map is a mistake, but no schema keeps it out of the values of a Preset.
+    return Array.isArray(value)
+      ? value.map((variable) => replaceInVariable(variable, replace))
+      : replaceAll(value, replace);
   });
 }
 

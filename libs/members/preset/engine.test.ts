@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { z } from 'zod';
-import type { Engine } from '../../engine/contract.ts';
+import { type Engine, labelsOf } from '../../engine/contract.ts';
 import { runPass } from '../../engine/pass.ts';
 import { replay } from '../../engine/replay.ts';
 import { everything } from '../../engine/scope.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
-import type { ObjectMeta } from '../../kube/object.ts';
+import { type ObjectMeta, resourceTypes } from '../../kube/object.ts';
+import { notesAnnotation } from '../notes.ts';
 import { ownKind } from '../own-kind.ts';
 import { podSpec } from '../pod-spec.ts';
 import { preset, storage } from '../spec.ts';
@@ -17,6 +18,7 @@ import { presetType } from './resource.ts';
 const schema = z.object({
   members: z.number().int().max(9).default(3),
   storage: storage.default({ size: '10Gi' }),
+  version: z.string().optional(),
   pod: podSpec().optional(),
   preset,
 });
@@ -130,5 +132,43 @@ test('a preset that does not fit writes nothing, and the field is named', async 
     offer('small', said);
     assert.match(await pass(), named);
     assert.deepEqual(kube.writes, []);
+  }
+});
+
+test('a cluster that has begun without a preset takes only limits, also of the next one', async () => {
+  const { offer, edit, spec, pass } = clusterWith({}, { annotations: { [notesAnnotation]: '{}' } });
+  for (const name of ['small', 'other']) {
+    offer(name, small);
+    await edit({ preset: name });
+    assert.equal(await pass(), `TakingPreset: preset ${name} gives its limits`);
+    assert.deepEqual([spec().members, spec().storage.size], [3, '10Gi']);
+  }
+  await edit({ members: 5 });
+  assert.match(await pass(), /^PresetRefused: .* at most 4/);
+});
+
+test('with the claims of a deleted cluster, the spec itself must say what has to fit them', async () => {
+  const { kube, offer, edit, spec, pass } = clusterWith({});
+  const labels = labelsOf({ engine: 'toy', namespace: 'team', name: 'shop' });
+  const metadata = { namespace: 'team', name: 'shop-0', labels };
+  kube.put(resourceTypes.claim, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata });
+  offer('small', { values: { version: '18', members: 1, storage: { class: 'fast' } } });
+  assert.match(await pass(), /^PresetRefused: .* not state spec.version, spec.members, spec.storage.size$/);
+  assert.deepEqual(kube.writes, []);
+  await edit({ version: '17', members: 2, storage: { size: '2Gi' } });
+  assert.match(await pass(), /^TakingPreset: preset small gives spec.storage.class, its limits/);
+  assert.deepEqual([spec().version, spec().members], ['17', 2]);
+});
+
+test('no later preset changes the version, or undoes an edit to the default', async () => {
+  const { offer, edit, spec, pass } = clusterWith({});
+  offer('small', { values: { version: '17', members: 1 } });
+  await pass();
+  await edit({ members: 3 });
+  for (const name of ['large', 'larger']) {
+    offer(name, { values: { version: '16', members: 5 } });
+    await edit({ preset: name });
+    assert.match(await pass(), /^TakingPreset/);
+    assert.deepEqual([spec().version, spec().members], ['17', 3]);
   }
 });

@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { ObserveContext } from '../../engine/contract.ts';
+import { labelsOf, type ObserveContext } from '../../engine/contract.ts';
 import { whyUnfit } from '../../engine/fit.ts';
 import type { ResourceDefinition } from '../../kube/definition.ts';
-import type { KubeObject } from '../../kube/object.ts';
+import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { type Schema, structuralSchemaOf } from '../../kube/schema.ts';
 import { readAs } from '../backup/notes.ts';
+import { notesAnnotation } from '../notes.ts';
 import { answer } from '../observe.ts';
 import { beyond, leavesOf, valueAt } from './fields.ts';
 import { type PresetFact, type Taken, taken, takenAnnotation, type Unusable } from './plan.ts';
@@ -27,7 +28,21 @@ export async function observePreset(
     const preset = await kube.get(presetType, key.namespace, name, signal);
     return preset ? readPreset(preset, [definition]) : { problem: `is not in namespace ${key.namespace}` };
   });
-  return { name, uid, resourceVersion, taken: before, own: ownFields(definition, resource, before), found };
+  const fact = {
+    name,
+    uid,
+    resourceVersion,
+    taken: before,
+    own: ownFields(definition, resource, before),
+    found,
+  };
+  if (annotations?.[notesAnnotation] !== undefined) return { ...fact, hasBegun: true };
+  const hasClaims = await answer(async () => {
+    const mine = { namespace: key.namespace, labels: labelsOf(key), signal };
+    const { items } = await kube.list(resourceTypes.claim, mine);
+    return items.some(({ metadata }) => !metadata.deletionTimestamp);
+  });
+  return { ...fact, hasClaims };
 }
 
 /** Its spec, or why no cluster of these kinds can take it. */
@@ -82,8 +97,8 @@ function isField(schema: Schema, path: string[]): boolean {
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
- * The API server fills in defaults, and does not say which. So a field is the cluster's own where it differs from the default
- * and from what an earlier preset gave, or where an apply has noted that it wrote it.
+ * The API server fills in defaults, and does not say which. So a field is the cluster's own where it differs from what an
+ * earlier preset gave, or else from the default, or where an apply has noted that it wrote it.
  */
 function ownFields({ spec }: ResourceDefinition, resource: KubeObject, before: Taken | null): string[] {
   const { annotations, managedFields = [] } = resource.metadata;
@@ -94,8 +109,10 @@ function ownFields({ spec }: ResourceDefinition, resource: KubeObject, before: T
     const managed = ['fieldsV1', ...['spec', ...path].map((name) => `f:${name}`)];
     if (valueAt(applied, ['spec', ...path]) !== undefined) return true;
     if (appliedOnServer.some((entry) => valueAt(entry, managed) !== undefined)) return true;
+    const given = valueAt(before?.given, path);
+    if (given !== undefined) return !isDeepStrictEqual(given, value);
     const defaults = along(schema, path).map((each, depth) => valueAt(each.default, path.slice(depth)));
-    return ![...defaults, valueAt(before?.given, path)].some((each) => isDeepStrictEqual(each, value));
+    return !defaults.some((each) => isDeepStrictEqual(each, value));
   };
   return leavesOf(resource['spec'])
     .filter(isOwn)

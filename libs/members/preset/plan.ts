@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Answer, Plan } from '../../engine/contract.ts';
 import type { Planner } from '../../engine/decide.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
-import { beyond, leavesOf, onlyAt } from './fields.ts';
+import { beyond, leavesOf, onlyAt, valueAt } from './fields.ts';
 import { limits, type PresetSpec, presetResource } from './resource.ts';
 
 /**
@@ -15,7 +15,7 @@ export const takenAnnotation = 'quorate.io/preset';
 export const taken = z.object({
   name: z.string(),
   limits,
-  /** What the preset has filled in, so that another one may replace it. Without lists: secrets are in those. */
+  /** What presets have filled in, so that another one may replace it. Without lists: secrets are in those. */
   given: z.looseObject({}),
 });
 
@@ -31,6 +31,10 @@ export interface PresetFact {
   /** The paths of the fields that the cluster sets itself. */
   own: string[];
   found: Answer<PresetSpec | Unusable>;
+  /** It has notes. */
+  hasBegun?: true;
+  /** Of one that has not begun: a deleted cluster of its name has left claims. */
+  hasClaims?: Answer<boolean>;
 }
 
 /** Why a preset cannot be taken, as the end of a sentence about it. */
@@ -49,6 +53,9 @@ export const presetReasons = { taking: 'TakingPreset', refused: 'PresetRefused' 
 /** No event tells a cluster of its preset, so one that waits for it reads it again after so long, in milliseconds. */
 const readAgainMs = 10_000;
 
+/** The fields that must fit the data that there is, in whichever kind has them. */
+const boundToData = ['version', 'members', 'size', 'shards', 'replicas', 'storage.size'];
+
 /** The planner of a database, which decides only for a spec that has its preset and keeps to it. */
 export const afterPreset = <Database extends Planner>(database: Database): Database => ({
   ...database,
@@ -61,7 +68,7 @@ export const afterPreset = <Database extends Planner>(database: Database): Datab
 export const presetIn = (facts: unknown) => (facts as { preset?: PresetFact } | null)?.preset;
 
 function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
-  const { name, uid, resourceVersion, found, own } = fact;
+  const { name, uid, resourceVersion, found, own, hasBegun, hasClaims } = fact;
   const said = `preset ${name}`;
   // Who has the values already comes only for limits that may be wider by now.
   const before = fact.taken?.name === name ? fact.taken : undefined;
@@ -72,8 +79,12 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
     if (!before) return refused(`${said} ${problem}`, 'apply a preset that fits, or correct spec.preset');
     return refused(`with ${said}, ${beyond(before.limits, spec).join('; ')}`, 'correct the named fields');
   }
-  const filled = leavesOf(before ? {} : found.value.values).filter(
-    ([path, value]) => value !== null && !own.includes(path.join('.')),
+  const earlier = fact.taken?.given ?? {};
+  // A cluster that runs without values of a preset runs with its defaults, and an upgrade is no preset's to make or undo.
+  const isSettled = before !== undefined || (hasBegun && Object.keys(earlier).length === 0);
+  const kept = fact.taken ? [...own, 'version'] : own;
+  const filled = leavesOf(isSettled ? {} : found.value.values).filter(
+    ([path, value]) => value !== null && !kept.includes(path.join('.')),
   );
   const together = (leaves: typeof filled) =>
     leaves.reduce<unknown>((all, [path, value]) => mergePatch(all, onlyAt(path, value)), {});
@@ -84,7 +95,18 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
   if (problems.length > 0)
     return refused(`with ${said}, ${problems.join('; ')}`, 'correct the named fields, or the preset');
 
-  const given = before?.given ?? together(filled.filter(([, value]) => !Array.isArray(value)));
+  if (hasClaims && !hasClaims.ok)
+    return refused(`its claims could not be read: ${hasClaims.error}`, 'see that Quorate can list claims');
+  const unstated = boundToData
+    .filter((field) => !own.includes(field) && valueAt(read.data, field.split('.')) !== undefined)
+    .map((field) => `spec.${field}`);
+  if (hasClaims?.value && unstated.length > 0)
+    return refused(
+      `a deleted cluster of this name has left data that ${said} may not fit, and the spec does not state ${unstated.join(', ')}`,
+      'state them as that cluster had them, with kubectl apply; or delete its claims to begin empty',
+    );
+
+  const given = mergePatch(earlier, together(filled.filter(([, value]) => !Array.isArray(value))));
   const annotations = { [takenAnnotation]: JSON.stringify({ name, limits: found.value.limits, given }) };
   const args: TakePreset = { metadata: { uid, resourceVersion, annotations }, spec: together(filled) };
   const fields = filled.map(([path]) => `spec.${path.join('.')}`);

@@ -12,7 +12,6 @@ import {
   apiVersionOf,
   type KubeCondition,
   type KubeObject,
-  type ObjectMeta,
   type ResourceType,
   resourceTypes,
 } from '../../kube/object.ts';
@@ -34,7 +33,7 @@ import { answer } from '../observe.ts';
 import { recordNotes } from '../steps/notes.ts';
 import { createObject, deleteObject } from '../steps/objects.ts';
 import type { DeleteRequest } from './drill.ts';
-import { restoreNotesOf } from './notes.ts';
+import { ownFacts } from './notes.ts';
 import { type CreateCluster, type RestoreFacts, type Source, sizeIn, type Target } from './plan.ts';
 import { planner } from './planner.ts';
 import type { ReplaceData } from './replace.ts';
@@ -296,19 +295,6 @@ const askedBy = (resource: KubeObject | undefined) => ({
 
 const isNamed = (origin: Origin, { restoreName }: { restoreName?: string }): boolean =>
   restoreName !== undefined && origin.restoreName === restoreName;
-
-export function ownFacts(metadata: ObjectMeta): RestoreFacts['resource'] {
-  const { name, uid = '', resourceVersion = '', generation = 0, creationTimestamp } = metadata;
-  const { isDone = false, failed, wasBefore, said } = restoreNotesOf(metadata) ?? {};
-  const known = { name, uid, resourceVersion, generation, createdAtMs: timeOf(creationTimestamp) };
-  return {
-    ...known,
-    isDone,
-    ...(failed && { failed }),
-    ...(wasBefore && { wasBefore }),
-    ...(said && { said }),
-  };
-}
 
 /** Deletes the drill itself. Kubernetes takes its cluster away, which belongs to it. */
 async function deleteRequest(

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { Step } from '../../engine/contract.ts';
 import type { ObjectMeta } from '../../kube/object.ts';
 import { readAs } from '../backup/notes.ts';
+import { timeOf } from '../facts/objects.ts';
 import { notesAnnotation } from '../notes.ts';
 import type { RecordNotes } from '../steps/notes.ts';
 
@@ -22,6 +23,20 @@ export type RestoreNotes = z.infer<typeof restoreNotes>;
 export function restoreNotesOf({ annotations, generation = 0 }: ObjectMeta): RestoreNotes | undefined {
   const notes = readAs(restoreNotes, annotations?.[notesAnnotation] ?? '');
   return (notes?.failed?.generation ?? generation) === generation ? (notes ?? undefined) : undefined;
+}
+
+/** What the plan of a restore knows of its own resource. */
+export function ownFacts(metadata: ObjectMeta) {
+  const { name, uid = '', resourceVersion = '', generation = 0, creationTimestamp } = metadata;
+  const { isDone = false, failed, wasBefore, said } = restoreNotesOf(metadata) ?? {};
+  const known = { name, uid, resourceVersion, generation, createdAtMs: timeOf(creationTimestamp) };
+  return {
+    ...known,
+    isDone,
+    ...(failed && { failed }),
+    ...(wasBefore && { wasBefore }),
+    ...(said && { said }),
+  };
 }
 
 export function noteEnd(

@@ -1,3 +1,4 @@
+import type { Blocked } from '../../engine/contract.ts';
 import type { KubeCondition, KubeObject } from '../../kube/object.ts';
 import { timeOf } from '../facts/objects.ts';
 import { compareVersions } from '../versions.ts';
@@ -10,8 +11,10 @@ export const upgradeAnnotation = 'quorate.io/upgrade';
 export interface ClusterFact extends Health {
   /** `<namespace>/<name>` */
   name: string;
-  /** What its spec asks for. */
+  /** What its spec asks for, without a build that the upgrade keeps. */
   version: string;
+  /** The name of its image, where the tag of that is its version. */
+  image?: string;
   /** That is a later one than the upgrade leads to. */
   isAhead?: true;
   /** This upgrade has set its version. */
@@ -43,10 +46,10 @@ export interface Status {
 
 const specOf = (cluster: KubeObject) => (cluster['spec'] ?? {}) as Versioned;
 
-/** `registry:5000/web:2@sha256:…` has the name `registry:5000/web` and the tag `2`. */
+/** `registry:5000/web:2` has the name `registry:5000/web` and the tag `2`. A digest counts to the tag. */
 function partsOf(image: string): { name: string; tag: string } {
-  const [, name = '', tag = 'latest'] = /^(.*?)(?::([^:/@]+))?(?:@.*)?$/s.exec(image) ?? [];
-  return { name, tag };
+  const [, name = '', tag = 'latest', digest = ''] = /^(.*?)(?::([^:/@]+))?(@.*)?$/s.exec(image) ?? [];
+  return { name, tag: tag + digest };
 }
 
 export function versionOf(cluster: KubeObject): string {
@@ -54,10 +57,23 @@ export function versionOf(cluster: KubeObject): string {
   return version ?? partsOf(image).tag;
 }
 
+/** Its image is named by a digest, which says that no tag is to move it. */
+export const isPinned = (cluster: KubeObject): boolean => versionOf(cluster).includes('@');
+
+/**
+ * `17.12-alpine` is `17.12` of the build `-alpine`, which an upgrade to a plain number keeps. What marks a prerelease is no build.
+ */
+export function versionAndBuild(cluster: KubeObject, to: string): { version: string; build: string } {
+  const whole = versionOf(cluster);
+  const parts = /^v?[\d.]+$/.test(to) ? /^(v?[\d.]+)([-+](?!alpha|beta|rc|pre).*)$/.exec(whole) : null;
+  return { version: parts?.[1] ?? whole, build: parts?.[2] ?? '' };
+}
+
 /** The fields of its spec that give it this version. */
 export function editTo(cluster: KubeObject, to: string): Versioned {
   const { version, image = '' } = specOf(cluster);
-  return version === undefined ? { image: `${partsOf(image).name}:${to}` } : { version: to };
+  const whole = to + versionAndBuild(cluster, to).build;
+  return version === undefined ? { image: `${partsOf(image).name}:${whole}` } : { version: whole };
 }
 
 export const editedTo = (cluster: KubeObject, to: string): KubeObject => ({
@@ -67,13 +83,17 @@ export const editedTo = (cluster: KubeObject, to: string): KubeObject => ({
 
 export const nameOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`;
 
-const compare = (a: string, b: string) => compareVersions(a.replace(/^v/, ''), b.replace(/^v/, ''));
+const numbersOf = (version: string) => version.replace(/^v|[-+]\D.*$/g, '');
+
+const compare = (a: string, b: string) => compareVersions(numbersOf(a), numbersOf(b));
 
 export function clusterFact(cluster: KubeObject, to: string, upgradeUid?: string): ClusterFact {
-  const version = versionOf(cluster);
+  const { version } = versionAndBuild(cluster, to);
+  const { version: stated, image } = specOf(cluster);
   const toldBy = cluster.metadata.annotations?.[upgradeAnnotation];
   return {
     ...{ name: nameOf(cluster), version, ...healthOf(cluster, cluster['status'] ?? {}) },
+    ...(stated === undefined && image !== undefined && { image: partsOf(image).name }),
     ...(compare(version, to) > 0 && { isAhead: true }),
     ...(toldBy !== undefined && toldBy === upgradeUid && { isTold: true }),
   };
@@ -82,6 +102,32 @@ export function clusterFact(cluster: KubeObject, to: string, upgradeUid?: string
 /** Whether an upgrade to this version is to change it. */
 export const isBehind = ({ version, isAhead }: ClusterFact, to: string): boolean =>
   version !== to && !isAhead;
+
+const majorOf = (version: string) => /^v?(\d+)(?:$|[.+-])/.exec(version)?.[1];
+
+/** Why an upgrade of these chosen clusters would likely do more than was meant, if it would. */
+export function overreach(
+  clusters: ClusterFact[],
+  { to, allowMajor }: { to: string; allowMajor: boolean },
+): Blocked | undefined {
+  const images = [...new Set(clusters.flatMap(({ image }) => image ?? []))];
+  if (images.length > 1)
+    return {
+      rule: 'a tag is the version of one image',
+      evidence: `the chosen clusters have ${images.length} images, e.g. ${images[0]} and ${images[1]}`,
+      action: 'choose those of one image with spec.selector (--selector)',
+    };
+  const crossing = clusters.find((cluster) => {
+    const [present, wanted] = [majorOf(cluster.version), majorOf(to)];
+    return isBehind(cluster, to) && present && wanted && present !== wanted;
+  });
+  if (allowMajor || !crossing) return undefined;
+  return {
+    rule: 'no upgrade leads to another major version unless it says so',
+    evidence: `${crossing.name} would go from ${crossing.version} to ${to}`,
+    action: 'set spec.allowMajor (--allow-major), or leave such clusters out with spec.selector (--selector)',
+  };
+}
 
 /** It is well only where the status says so of the present spec. */
 export function healthOf(cluster: KubeObject, status: Status): Health {

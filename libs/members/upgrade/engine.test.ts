@@ -9,11 +9,17 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { ownKind } from '../own-kind.ts';
+import { withPresets } from '../preset/engine.ts';
+import { presetType } from '../preset/resource.ts';
 import { editTo, versionOf } from './clusters.ts';
 import { upgradeEngine } from './engine.ts';
 import { upgradesByLabel, upgradeType, waveEnds } from './resource.ts';
 
-const spec = z.object({ version: z.string() });
+const spec = z.object({
+  version: z.string().optional(),
+  image: z.string().optional(),
+  preset: z.string().optional(),
+});
 const resource = ownKind({ kind: 'Toy', plural: 'toys', description: '', spec });
 const type = resourceTypeOf(resource);
 const apiVersion = 'quorate.io/v1alpha1';
@@ -34,7 +40,7 @@ function upgradeOf(asked: object = {}) {
       ...(given?.version === '9' && { blocked: { rule: '', evidence: 'too far', action: '' } }),
     }),
   };
-  const engine = upgradeEngine([database as Engine]) as Engine;
+  const engine = upgradeEngine([withPresets(database as Engine)]) as Engine;
   // Long ago, so that whatever is due by this clock is due by that of the machine.
   let nowMs = Date.parse('2020-01-01T00:00:00Z');
   const named = (name: string) =>
@@ -51,7 +57,7 @@ function upgradeOf(asked: object = {}) {
     says(name, 'Available');
   }
   for (let number = 0; number < 10; number++) add(`c${number}`);
-  const given = { kind: 'Toy', to: '2', waves: [1, '30%'], ...asked };
+  const given = { kind: 'Toy', to: '2', allowMajor: true, waves: [1, '30%'], ...asked };
   const apply = () =>
     kube.put(upgradeType, {
       apiVersion,
@@ -108,7 +114,7 @@ test('waves grow, none is empty, and the last takes the rest', () => {
 });
 
 test('of an image, only the tag is the version', () => {
-  for (const image of ['host:5000/web', 'host:5000/web:1', 'host:5000/web:1@sha256:ab']) {
+  for (const image of ['host:5000/web', 'host:5000/web:1']) {
     const cluster: KubeObject = { apiVersion, kind: 'App', metadata: { name: 'a' }, spec: { image } };
     assert.deepEqual(editTo(cluster, '2'), { image: 'host:5000/web:2' });
   }
@@ -205,4 +211,78 @@ test('a pass that has planned before a pause sets no version after it', async ()
   };
   const { steps } = await pass({ ...kube, list });
   assert.deepEqual([steps.map(({ outcome }) => outcome), upgraded()], [['moved'], []]);
+});
+
+test('only the tags of one image are set, and a digest is left alone', async () => {
+  const labels = { tier: 'test' };
+  const { after, add, named } = upgradeOf({ selector: labels, waves: [] });
+  const images = { web: 'web:1', pinned: 'web:1@sha256:ab', mail: 'mail:1' };
+  for (const [name, image] of Object.entries(images)) {
+    add(name, { labels });
+    Object.assign(named(name), { spec: { image } });
+    Object.assign(named(name)['status'] as object, { currentVersion: image });
+  }
+  assert.match(await after(), /^0 Overreaching: .* 2 images, e.g. mail and web/);
+  add('mail');
+  await after();
+  assert.deepEqual(
+    [named('web')['spec'], named('pinned')['spec']],
+    [{ image: 'web:2' }, { image: images.pinned }],
+  );
+});
+
+test('a build is kept, and makes no cluster behind', async () => {
+  const labels = { tier: 'test' };
+  const { after, add, named, says } = upgradeOf({
+    to: '2.1',
+    allowMajor: false,
+    selector: labels,
+    waves: [],
+  });
+  const versions = { old: '2.0-alpine', there: '2.1-alpine', early: '2.1-rc1' };
+  for (const [name, version] of Object.entries(versions)) add(name, { labels }, version);
+  await after();
+  const names = Object.keys(versions);
+  assert.deepEqual(
+    names.map((name) => versionOf(named(name))),
+    ['2.1-alpine', '2.1-alpine', '2.1'],
+  );
+  for (const name of names) says(name, 'Available');
+  await after();
+  assert.match(await after(10), /Complete: all 2 /);
+});
+
+test('another major version must be asked for', async () => {
+  const { after, edit } = upgradeOf({ allowMajor: false });
+  assert.match(await after(), /^0 Overreaching: team\/c0 would go from 1 to 2/);
+  await edit({ allowMajor: true });
+  assert.match(await after(), /^1 Waiting/);
+});
+
+test('a cluster that is deleted before its wave is passed over', async () => {
+  const { after, kube, named, says, upgraded } = await afterFirst();
+  for (const name of ['c1', 'c9']) kube.remove(type, named(name));
+  for (const count of [2, 8]) {
+    assert.match(await after(10), RegExp(`^${count} Waiting`));
+    for (const name of upgraded()) says(name, 'Available');
+    await after();
+  }
+  assert.match(await after(10), /^8 Complete/);
+});
+
+test('the cluster of a drill is not taken', async () => {
+  const { after, add, upgraded } = upgradeOf({ waves: [] });
+  add('drill', { ownerReferences: [{ apiVersion, kind: 'Restore', name: 'drill', uid: 'a' }] });
+  await after();
+  assert.deepEqual([upgraded().length, upgraded().includes('drill')], [10, false]);
+});
+
+test('the rules of the database are asked also of a cluster that is yet to take its preset', async () => {
+  const labels = { tier: 'test' };
+  const { after, add, kube, named } = upgradeOf({ to: '9', selector: labels });
+  const metadata = { namespace: 'team', name: 'small' };
+  kube.put(presetType, { apiVersion, kind: 'Preset', metadata, spec: { kind: 'Toy' } });
+  add('shop', { labels });
+  named('shop')['spec'] = { version: '1', preset: 'small' };
+  assert.match(await after(), /^0 Foreseen: team\/shop: too far/);
 });

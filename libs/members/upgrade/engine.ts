@@ -4,7 +4,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { notesAnnotation } from '../notes.ts';
 import { recordNotes } from '../steps/notes.ts';
-import { editTo, upgradeAnnotation, versionOf } from './clusters.ts';
+import { editTo, isPinned, upgradeAnnotation, versionAndBuild } from './clusters.ts';
 import { observeUpgrade } from './observe.ts';
 import { planner, type SetVersion, type UpgradeFacts } from './plan.ts';
 import { type UpgradeSpec, upgradeResource, upgradeType } from './resource.ts';
@@ -21,7 +21,7 @@ export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec,
     const type = resourceTypeOf(database.resource);
     const [namespace = '', name = ''] = cluster.split('/');
     const present = await kube.get(type, namespace, name, signal);
-    if (!present || versionOf(present) !== from)
+    if (!present || isPinned(present) || versionAndBuild(present, to).version !== from)
       return { outcome: 'moved', detail: 'the cluster has changed since it was read' };
     const upgrade = await kube.get(upgradeType, key.namespace, key.name, signal);
     if (!upgrade || standingOf(upgrade) !== standingOf(resource))

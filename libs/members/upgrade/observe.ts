@@ -3,10 +3,13 @@ import { decide } from '../../engine/decide.ts';
 import { whyUnfit } from '../../engine/fit.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ReadableKube } from '../../kube/kube.ts';
-import type { KubeObject } from '../../kube/object.ts';
+import { mergePatch } from '../../kube/merge-patch.ts';
+import { apiVersionOf, type KubeObject } from '../../kube/object.ts';
 import { readAs } from '../backup/notes.ts';
 import { notesAnnotation } from '../notes.ts';
-import { clusterFact, editedTo, healthOf, nameOf } from './clusters.ts';
+import { presetReasons } from '../preset/plan.ts';
+import { restoreType } from '../restore/resource.ts';
+import { clusterFact, editedTo, healthOf, isPinned, nameOf } from './clusters.ts';
 import { asking, planner, type UpgradeFacts, upgradeNotes } from './plan.ts';
 import { type UpgradeSpec, upgradeSpec, upgradesByLabel } from './resource.ts';
 
@@ -24,9 +27,15 @@ export async function chosenClusters(
   const isChosen = ({ metadata: { labels, deletionTimestamp } }: KubeObject) =>
     !deletionTimestamp && Object.entries(selector).every(([label, value]) => labels?.[label] === value);
   return [...own.items, ...others.items.filter(({ metadata }) => metadata.namespace !== namespace)]
-    .filter(isChosen)
+    .filter((cluster) => isChosen(cluster) && !isPinned(cluster) && !isOfDrill(cluster))
     .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
 }
+
+/** Such a cluster is there for minutes, to try a backup with the version that made it. */
+const isOfDrill = ({ metadata: { ownerReferences = [] } }: KubeObject): boolean =>
+  ownerReferences.some(
+    ({ apiVersion, kind }) => apiVersion === apiVersionOf(restoreType) && kind === restoreType.kind,
+  );
 
 /** So many clusters are asked at a time. */
 const askedAtOnce = 5;
@@ -66,8 +75,9 @@ async function ask(
   database: Engine,
   resource: KubeObject,
   mustBeWell: boolean,
-  { kube, signal }: ObserveContext,
+  context: ObserveContext,
 ): Promise<string | undefined> {
+  const { kube, signal } = context;
   const { namespace = '', name, generation = 0 } = resource.metadata;
   const unfit = whyUnfit(resource['spec']);
   if (unfit !== undefined) return unfit;
@@ -78,6 +88,9 @@ async function ask(
     signal,
   });
   const { plan } = decide(database, { spec: resource['spec'], deleting: false, facts, nowMs: Date.now() });
+  // The rules of the database speak only once the preset is taken.
+  if (plan.reason === presetReasons.taking)
+    return ask(database, mergePatch(resource, plan.steps[0]?.args) as KubeObject, mustBeWell, context);
   if (plan.blocked) return plan.blocked.evidence;
   return mustBeWell
     ? healthOf(resource, { ...plan.status, observedGeneration: generation }).unwell

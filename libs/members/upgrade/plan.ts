@@ -3,7 +3,7 @@ import type { Blocked, Plan, Step } from '../../engine/contract.ts';
 import { digest } from '../../engine/digest.ts';
 import { durationMs } from '../duration.ts';
 import type { RecordNotes } from '../steps/notes.ts';
-import { type ClusterFact, isBehind } from './clusters.ts';
+import { type ClusterFact, isBehind, overreach } from './clusters.ts';
 import { type UpgradeSpec, type UpgradeState, upgradeResource, waveEnds } from './resource.ts';
 
 /**
@@ -14,8 +14,8 @@ import { type UpgradeSpec, type UpgradeState, upgradeResource, waveEnds } from '
 export const upgradeNotes = z.object({
   /** A digest of what it began with. */
   begunAs: z.string(),
-  /** In the order in which they are taken, each with the version that it had. */
-  clusters: z.array(z.object({ name: z.string(), from: z.string() })),
+  /** In the order in which they are taken, each with the version that it had, and whether it was gone before its wave. */
+  clusters: z.array(z.object({ name: z.string(), from: z.string(), isGone: z.literal(true).optional() })),
   /** The wave that has begun last, from 0. */
   wave: z.number().int().min(0),
   /** Since when all up to that wave are well, and what they said then of their last change. */
@@ -119,6 +119,8 @@ function begin(world: World): Decided {
       action: 'choose fewer with spec.selector',
     });
   }
+  const unmeant = overreach(clusters, spec);
+  if (unmeant) return refused('Overreaching', unmeant);
   // Who has the version already, e.g. from an upgrade that was stopped, counts as a wave before the first.
   const unwell = clusters.filter(({ version, unwell }) => version === spec.to && unwell);
   if (unwell.length > 0) return { ...waitingFor(unwell), state: 'Waiting' };
@@ -140,11 +142,14 @@ function goOn(world: World, notes: Notes): Decided {
   const { spec, clusters, answers, wellForMs, nowMs } = world;
   const ends = waveEnds(spec.waves, notes.clusters.length);
   const { well, ...unsettled } = notes;
-  const begun = notes.clusters.slice(0, ends[notes.wave]).map((noted, index) => ({
-    ...noted,
-    isEarlier: index < (ends[notes.wave - 1] ?? 0),
-    cluster: clusters.find(({ name }) => name === noted.name),
-  }));
+  const begun = notes.clusters
+    .slice(0, ends[notes.wave])
+    .map((noted, index) => ({
+      ...noted,
+      isEarlier: index < (ends[notes.wave - 1] ?? 0),
+      cluster: clusters.find(({ name }) => name === noted.name),
+    }))
+    .filter(({ isGone }) => !isGone);
   const failures = begun.flatMap((each) => {
     const failure = failureOf(world, each, each.isEarlier || well !== undefined);
     return failure === undefined ? [] : [`${each.name}: ${failure}`];
@@ -187,7 +192,13 @@ function goOn(world: World, notes: Notes): Decided {
   if (answers.length > 0) return note(world, unsettled, 'Waiting', `waiting for ${some(answers)}`);
   if (notes.wave + 1 >= ends.length) return end(world, notes, 'Complete', allWell);
   const message = `${allWell}, so wave ${notes.wave + 2} begins`;
-  return note(world, { ...unsettled, wave: notes.wave + 1 }, 'NextWave', message);
+  const coming = notes.clusters.slice(ends[notes.wave], ends[notes.wave + 1]);
+  const marked = notes.clusters.map((noted) =>
+    coming.includes(noted) && !clusters.some(({ name }) => name === noted.name)
+      ? { ...noted, isGone: true as const }
+      : noted,
+  );
+  return note(world, { ...unsettled, clusters: marked, wave: notes.wave + 1 }, 'NextWave', message);
 }
 
 /** Why this cluster of a wave that has begun stops everything, if it does. */
@@ -205,9 +216,9 @@ function failureOf(
 }
 
 function progressOf({ spec, clusters }: World, notes: Notes): { wave: string; upgraded: string } {
-  const count = notes.clusters.length;
-  const waves = waveEnds(spec.waves, count).length;
-  const names = new Set(notes.clusters.map(({ name }) => name));
+  const waves = waveEnds(spec.waves, notes.clusters.length).length;
+  const names = new Set(notes.clusters.flatMap(({ name, isGone }) => (isGone ? [] : name)));
+  const count = names.size;
   const done = clusters.filter(
     ({ name, version, unwell }) => names.has(name) && version === spec.to && !unwell,
   );
@@ -255,4 +266,4 @@ function ended({ state, message }: NonNullable<Notes['end']>): Decided {
 }
 
 /** Raise the version with every change of what is decided for the same facts. */
-export const planner = { name: 'upgrade', version: 1, resource: upgradeResource, plan };
+export const planner = { name: 'upgrade', version: 2, resource: upgradeResource, plan };

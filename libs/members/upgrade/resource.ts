@@ -15,6 +15,10 @@ export const upgradeSpec = z.object({
     .string()
     .regex(/^[0-9A-Za-z][0-9A-Za-z._+-]{0,127}$/, 'a version')
     .describe('Their new spec.version. Of a kind that has none, the tag of spec.image.'),
+  allowMajor: z
+    .boolean()
+    .default(false)
+    .describe('Clusters may go to another major version. Otherwise nothing begins if one would.'),
   selector: z
     .record(z.string(), z.string())
     .default({})

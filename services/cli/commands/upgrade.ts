@@ -4,7 +4,13 @@ import { databases } from '../../../libs/engines/index.ts';
 import { engineNames } from '../../../libs/engines/names.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { apiVersionOf, type KubeObject } from '../../../libs/kube/object.ts';
-import { clusterFact, editedTo, isBehind, versionOf } from '../../../libs/members/upgrade/clusters.ts';
+import {
+  clusterFact,
+  editedTo,
+  isBehind,
+  overreach,
+  versionOf,
+} from '../../../libs/members/upgrade/clusters.ts';
 import { chosenClusters } from '../../../libs/members/upgrade/observe.ts';
 import {
   type UpgradeSpec,
@@ -22,6 +28,7 @@ import { paintFor } from '../show/paint.ts';
 
 interface UpgradeOptions {
   to: string;
+  allowMajor?: true;
   wave?: string;
   wellFor?: string;
   selector?: string;
@@ -47,6 +54,7 @@ export function addUpgrade(program: Command): void {
     .description('bring many clusters to another version, in waves')
     .argument('<engine>', `the database: ${engineNames.join(', ')}`)
     .requiredOption('--to <version>', 'the new version; of an App, the tag of its image')
+    .option('--allow-major', 'clusters may go to another major version')
     .option('--wave <sizes>', 'how many have it after each wave, before the rest (default: 1,10%,50%)')
     .option('--well-for <time>', 'how long all must be well before the next wave (default: 10m)')
     .option('-l, --selector <labels>', 'only clusters with these labels, e.g. tier=test,team=shop')
@@ -78,7 +86,12 @@ async function upgrade(engine: string, options: UpgradeOptions, command: Command
     const spec = { ...asked, to: wholeVersion(database, chosen, asked.to) };
     const behind = chosen.filter((cluster) => isBehind(clusterFact(cluster, spec.to), spec.to));
     if (behind.length === 0) return console.log(`None of ${chosen.length} clusters is behind ${spec.to}.`);
-    const isClear = await foreseeAll(looking, database, spec, behind);
+    const unmeant = overreach(
+      chosen.map((cluster) => clusterFact(cluster, spec.to)),
+      spec,
+    );
+    if (unmeant) console.log(`Blocked: ${unmeant.rule}: ${unmeant.evidence}.\nTo go on, ${unmeant.action}.`);
+    const isClear = !unmeant && (await foreseeAll(looking, database, spec, behind));
     if (isClear && options.dryRun) return;
     if (!isClear || !(options.yes || (await confirm('Begin?', process.stdin, process.stderr)))) {
       console.log('Nothing was begun.');
@@ -96,12 +109,13 @@ async function upgrade(engine: string, options: UpgradeOptions, command: Command
   }
 }
 
-function specOf({ resource }: Engine, { to, wave, wellFor, selector }: UpgradeOptions) {
+function specOf({ resource }: Engine, { to, allowMajor, wave, wellFor, selector }: UpgradeOptions) {
   const waves = wave?.split(',').map((size) => (/^\d+$/.test(size) ? Number(size) : size));
   const pairs = selector?.split(',').map((pair) => /^([^=!]+)=([^=]*)$/.exec(pair)?.slice(1) ?? [pair]);
   return upgradeSpec.safeParse({
     kind: resource.kind,
     to,
+    allowMajor,
     waves,
     wellFor,
     selector: Object.fromEntries(pairs ?? []),
@@ -132,7 +146,8 @@ async function foreseeAll(
     const { steps, end, reason } = foreseen.forecast;
     const wave = ends.findIndex((last) => index < last) + 1;
     const how = `${steps.length} ${steps.length === 1 ? 'step' : 'steps'}, then ${reason}`;
-    console.log(`Wave ${wave}  ${foreseen.key}  ${versionOf(cluster)} → ${to}  ${how}`);
+    const way = `${versionOf(cluster)} → ${versionOf(editedTo(cluster, to))}`;
+    console.log(`Wave ${wave}  ${foreseen.key}  ${way}  ${how}`);
     if (end === 'rests') continue;
     isClear = false;
     console.log(['', ...forecastLines(foreseen, paintFor(process.stdout)), ''].join('\n'));

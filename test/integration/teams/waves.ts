@@ -17,7 +17,11 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
   test('a version that does not start reaches one cluster of thirty', async () => {
     for (const { namespace, name } of clusters.filter((cluster) => cluster.namespace !== 'shop'))
       await kube.patch(appType, namespace, name, { metadata: { labels: { [upgradesByLabel]: 'shop' } } });
-    await create(upgradeType, { namespace: 'shop', name: 'broken' }, { kind: 'App', to: '3', wellFor: '1s' });
+    await create(
+      upgradeType,
+      { namespace: 'shop', name: 'broken' },
+      { kind: 'App', to: '3', allowMajor: true, wellFor: '1s' },
+    );
     const told = await holds(upgradeType, 'shop', 'broken', 'Blocked');
     assert.match(told, /one failure stops .* mail\/app30: Degraded: app30-0: its image cannot be pulled/);
     assert.equal((await running('script:3')).length, 1);
@@ -39,7 +43,11 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
       'good',
       '--yes',
     ];
-    const foreseen = await quorate('upgrade', 'app', '--to', '2', ...options);
+    await assert.rejects(quorate('upgrade', 'app', '--to', '2', ...options), {
+      code: 1,
+      stdout: /--allow-major[\s\S]*Nothing was begun/,
+    });
+    const foreseen = await quorate('upgrade', 'app', '--to', '2', '--allow-major', ...options);
     const sizes = [1, 2, 3, 4].map(
       (wave) => foreseen.match(RegExp(`^Wave ${wave} .* 1 → 2 .* Healthy$`, 'gm'))?.length,
     );

@@ -9,7 +9,7 @@ import { createRequest } from '../../../members/backup/steps.ts';
 import { timeOf } from '../../../members/facts/objects.ts';
 import { notesAnnotation } from '../../../members/notes.ts';
 import { answer } from '../../../members/observe.ts';
-import { ownFacts } from '../../../members/restore/engine.ts';
+import { ownFacts } from '../../../members/restore/notes.ts';
 import { recordNotes } from '../../../members/steps/notes.ts';
 import { createObject, deleteObject } from '../../../members/steps/objects.ts';
 import { mysqlResource } from '../resource.ts';
