@@ -65,17 +65,13 @@ test('page and recording are one file, which can be used by the keyboard alone',
   await quorate(['ui', '--from', recording, '--export', incident]);
   const page = await open(t, `file://${incident}`);
   await untilMembers(page, 'db-1,db-3,db-4');
+  // After the last button the focus is on the body, whose text has everything.
+  const focusedButton =
+    '((it) => it?.ariaLabel ?? it?.textContent)(document.activeElement.closest("button"))';
   const tabTo = async (name: RegExp) => {
-    for (let presses = 0; presses < 60; presses++) {
+    for (let presses = 0; presses < 120; presses++) {
       await page.keyboard.press('Tab');
-      if (
-        name.test(
-          String(
-            await page.evaluate('document.activeElement.ariaLabel ?? document.activeElement.textContent'),
-          ),
-        )
-      )
-        return;
+      if (name.test(String(await page.evaluate(focusedButton)))) return;
     }
     assert.fail(`Tab does not lead to ${name}`);
   };
@@ -87,8 +83,10 @@ test('page and recording are one file, which can be used by the keyboard alone',
   await page.keyboard.press('Enter');
   await part(page, 'Why').getByText('pod/db-4 was made').waitFor();
   await page.keyboard.press('c');
+  await part(page, 'What differs').waitFor();
   await tabTo(/pod\/db-2 was deleted at/);
   await page.keyboard.press('Enter');
+  await moment(page).getByText('07:15:20.740').waitFor();
   await part(page, 'What differs').getByRole('row', { name: 'db-4 not there ready' }).waitFor();
   await page.getByRole('tab', { name: 'Then' }).press('ArrowLeft');
   await part(page, 'Members').waitFor();
