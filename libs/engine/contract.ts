@@ -35,6 +35,8 @@ export interface Engine<Spec = unknown, Facts = unknown> {
    */
   related?: Related[];
   observe(context: ObserveContext): Promise<Facts>;
+  /** The fields of the spec that hold commands which `observe` runs in pods. An edit of them is not run before it is applied. */
+  commandFields?: string[];
   /** `spec` is `undefined` where the resource is gone. */
   plan(spec: Spec | undefined, facts: Facts, nowMs: number): Plan;
   /** Without it, a cluster at rest gets passes where it could be looked at, see look.ts. */

@@ -268,7 +268,10 @@ test('an installed Quorate is reached by the kubeconfig alone; without the right
     spec: { containers: [container], terminationGracePeriodSeconds: 0 },
   });
   await kubectl.run('wait', '--for=condition=Ready', 'pod/quorate-operator-0', '--timeout=100s');
-  const reading = await startUi(['--no-open'], { KUBECONFIG: stack.kubeconfigPath, KUBECTL: standIn });
+  const reading = await startUi(['--no-open', '--quorate-namespace', 'default'], {
+    KUBECONFIG: stack.kubeconfigPath,
+    KUBECTL: standIn,
+  });
   t.after(() => reading.stop());
 
   const page = await openCluster(t, 'orders', {}, reading.address);

@@ -206,6 +206,38 @@ test('the chart gives it the rights that it uses and no others, and none while i
   assert.equal(await service.stop(), 0);
 });
 
+test("in the default size it is led, and let through, to the NATS in the operator's pod", async () => {
+  const objects = await render({ ...values, networkPolicies: { enabled: true } });
+  const specOf = (kind: string, name: string) =>
+    objects.find((each) => each.kind === kind && each.metadata.name === `quorate-${name}`)?.['spec'];
+  const podOf = (name: string) =>
+    workloadsOf(objects).find(({ metadata }) => metadata.name === `quorate-${name}`)?.spec.template ??
+    assert.fail(name);
+  const [own, operator] = [podOf('console'), podOf('operator')];
+  assert.equal(
+    own.spec.containers[0]?.env?.find(({ name }) => name === 'NATS_URL')?.value,
+    'nats://quorate-nats:4222',
+  );
+  assert.partialDeepStrictEqual(operator.spec.containers, [
+    { ports: [{ name: 'nats', containerPort: 4222 }] },
+  ]);
+
+  type Pods = { podSelector: { matchLabels: object } };
+  type Policy = Pods &
+    Record<'ingress' | 'egress', { from?: Pods[]; to?: Pods[]; ports: { port: number }[] }[]>;
+  const { selector } = specOf('Service', 'nats') as { selector: object };
+  const [out, into] = ['services', 'nats'].map((name) => specOf('NetworkPolicy', name)) as [Policy, Policy];
+  const ofNats = (rules: Policy['egress']) => rules.find(({ ports }) => ports[0]?.port === 4222);
+  assert.partialDeepStrictEqual(operator.metadata.labels, selector);
+  for (const [pod, pods] of [
+    [own, out],
+    [operator, ofNats(out.egress)?.to?.[0]],
+    [operator, into],
+    [own, ofNats(into.ingress)?.from?.[0]],
+  ] as const)
+    assert.partialDeepStrictEqual(pod.metadata.labels, pods?.podSelector.matchLabels);
+});
+
 test('on a machine it opens a browser, and answers to its own token, name and page alone', async (t) => {
   const opened = join(folder, 'opened');
   await writeFile(join(folder, 'xdg-open'), `#!/bin/sh\necho "$1" > ${opened}\n`);

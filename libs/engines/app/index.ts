@@ -25,6 +25,7 @@ export const engine: Engine<AppSpec, Facts<AppSaid>> = {
   ...{ ...planner, example },
   owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
   observe: observeApp,
+  commandFields: ['role', 'leave'],
   // What members are asked, only a pass can ask.
   look: {
     answers: ({ resource, members }) =>

@@ -10,7 +10,7 @@ import { decodeRecording } from '../../../libs/engine/recording.ts';
 import { isError } from '../../../libs/errors/catalogue.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { readConfig, settings } from '../../../libs/service/config.ts';
-import { findInstalled } from '../follow/installed.ts';
+import { findInstalled, type Installed } from '../follow/installed.ts';
 import { findPlace, type Place } from '../follow/place.ts';
 import { kubeFrom } from '../records/arguments.ts';
 import { logTo } from '../show/log.ts';
@@ -18,6 +18,7 @@ import { logTo } from '../show/log.ts';
 interface UiOptions {
   allowApply?: true;
   namespace?: string;
+  quorateNamespace: string;
   port: number;
   open: boolean;
   from?: string;
@@ -42,6 +43,7 @@ export function addUi(program: Command): void {
     .description('open the console in a browser: what is, what happened, and what an edit would do')
     .option('--allow-apply', 'let edits be applied from the page; without it, it only reads')
     .option('-n, --namespace <namespace>', 'only the clusters of this namespace')
+    .option('--quorate-namespace <namespace>', 'the namespace that Quorate is installed in', 'quorate')
     .option('--port <port>', 'the port to listen on; 0 takes a free one', parsePort, 0)
     .option('--no-open', 'only print the address')
     .option('--from <file>', 'show a recording that was exported')
@@ -92,8 +94,16 @@ async function showLive(place: Place, options: UiOptions, signal: AbortSignal): 
   const { runConsole } = await import('../../console/server/console.ts');
   const { kubeconfigPath, natsUrl } = place;
   const asking = connectKube({ id: place.kube, kubeconfigPath });
-  const installed =
-    natsUrl === undefined && kubeconfigPath ? await findInstalled(asking, kubeconfigPath) : undefined;
+  let installed: Installed | undefined;
+  if (natsUrl === undefined && kubeconfigPath) {
+    const { quorateNamespace: namespace } = options;
+    installed = await findInstalled(asking, kubeconfigPath, namespace);
+    console.error(
+      installed
+        ? `It uses the Quorate in the namespace ${namespace}.`
+        : `No Quorate is seen in the namespace ${namespace}, so there are no records. Name another with --quorate-namespace.`,
+    );
+  }
   const own = settings.pick({ QUORATE_KUBE: true, QUORATE_NAMESPACES: true, QUORATE_KUBES_NAMESPACE: true });
   const config = readConfig(own, { ...installed?.settings, ...process.env });
   const kube = options.kube ?? config.QUORATE_KUBE;

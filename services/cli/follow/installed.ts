@@ -7,6 +7,7 @@ import type { Kube } from '../../../libs/kube/kube.ts';
 import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
 import { wait } from '../../../libs/service/backoff.ts';
 import type { Log } from '../../../libs/service/log.ts';
+import { createTurns } from '../../../libs/service/turns.ts';
 import type { Foreseen } from '../foresee/foresee.ts';
 import type { Manifest } from '../foresee/manifest.ts';
 
@@ -16,8 +17,11 @@ export interface Installed {
   settings: Record<string, string | undefined>;
   /** Leads a port of this machine to its own NATS until the signal is aborted, and returns the URL; `undefined` where it has none. */
   forwardNats(log: Log, signal: AbortSignal): Promise<string | undefined>;
-  /** Runs `quorate plan` in the pod of a worker, where members can be reached. */
-  foresee(manifest: Manifest): Promise<Foreseen>;
+  /**
+   * Runs `quorate plan` in the pod of a worker, where members can be reached. One runs at a time, because it takes of that
+   * container's memory. One whose signal is aborted before its turn is skipped.
+   */
+  foresee(manifest: Manifest, signal: AbortSignal): Promise<Foreseen>;
 }
 
 interface Container {
@@ -29,15 +33,22 @@ interface Container {
 const natsPort = 4222;
 const kubectl = process.env['KUBECTL'] || 'kubectl';
 
-/** `undefined` where there is none, or no right to look for it. */
-export async function findInstalled(kube: Kube, kubeconfigPath: string): Promise<Installed | undefined> {
-  const find = async (isIt: (container: Container) => boolean, namespace?: string) => {
+/**
+ * `undefined` where there is none in that namespace, or no right to look for it. No other namespace is searched: anybody can
+ * give a pod Quorate's label, and would be sent edits with their secrets.
+ */
+export async function findInstalled(
+  kube: Kube,
+  kubeconfigPath: string,
+  namespace: string,
+): Promise<Installed | undefined> {
+  const find = async (isIt: (container: Container) => boolean) => {
     const labels = { 'app.kubernetes.io/name': 'quorate' };
-    const { items } = await kube.list(resourceTypes.pod, { labels, ...(namespace && { namespace }) });
-    return items.filter(isRunning).flatMap(({ metadata: { name, namespace = '' }, spec }) => {
+    const { items } = await kube.list(resourceTypes.pod, { labels, namespace });
+    return items.filter(isRunning).flatMap(({ metadata: { name }, spec }) => {
       const container = (spec as { containers: Container[] }).containers.find(isIt);
       return container
-        ? [{ namespace, container, pod: ['--kubeconfig', kubeconfigPath, '--namespace', namespace, name] }]
+        ? [{ container, pod: ['--kubeconfig', kubeconfigPath, '--namespace', namespace, name] }]
         : [];
     })[0];
   };
@@ -49,17 +60,17 @@ export async function findInstalled(kube: Kube, kubeconfigPath: string): Promise
     if (!isError(error, 'KUBE_FORBIDDEN')) throw error;
   });
   if (!first) return undefined;
-  const { namespace, container } = first;
+  const inTurn = createTurns(1);
   return {
-    settings: Object.fromEntries((container.env ?? []).map(({ name, value }) => [name, value])),
+    settings: Object.fromEntries((first.container.env ?? []).map(({ name, value }) => [name, value])),
     async forwardNats(log, signal) {
-      if (!(await find(hasNats, namespace))) return undefined;
+      if (!(await find(hasNats))) return undefined;
       const port = await freePort();
       const keep = async () => {
         // kubectl ends with the pod, and the next pod may have another name.
         for (let said = ''; !signal.aborted; await wait(1000, signal)) {
           try {
-            const nats = await find(hasNats, namespace);
+            const nats = await find(hasNats);
             if (nats)
               await promisify(execFile)(kubectl, ['port-forward', ...nats.pod, `${port}:${natsPort}`], {
                 signal,
@@ -74,23 +85,25 @@ export async function findInstalled(kube: Kube, kubeconfigPath: string): Promise
       void keep();
       return `nats://127.0.0.1:${port}`;
     },
-    async foresee({ key, object }) {
-      const worker = (await find(isWorker, namespace)) ?? first;
-      const plan = ['quorate', 'plan', '--json', '--namespace', key.namespace, '--file', '-'];
-      const running = promisify(execFile)(
-        kubectl,
-        ['exec', '--stdin', '--container', worker.container.name, ...worker.pod, '--', ...plan],
-        { timeout: 120_000, maxBuffer: 2 ** 24 },
-      );
-      // Where kubectl ends without reading, its exit code tells why.
-      running.child.stdin?.on('error', () => {}).end(JSON.stringify(object));
-      try {
-        return (JSON.parse((await running).stdout) as [Foreseen])[0];
-      } catch (error) {
-        const { stderr } = error as { stderr?: string };
-        throw new QuorateError('PLAN_UNFORESEEN', stderr?.split('\n')[0] || messageOf(error));
-      }
-    },
+    // One that has begun is not ended: without its kubectl it would go on in the pod, beside the next.
+    foresee: ({ key, object }, signal) =>
+      inTurn(async () => {
+        const worker = (await find(isWorker)) ?? first;
+        const plan = ['quorate', 'plan', '--json', '--namespace', key.namespace, '--file', '-'];
+        const running = promisify(execFile)(
+          kubectl,
+          ['exec', '--stdin', '--container', worker.container.name, ...worker.pod, '--', ...plan],
+          { timeout: 120_000, maxBuffer: 2 ** 24 },
+        );
+        // Where kubectl ends without reading, its exit code tells why.
+        running.child.stdin?.on('error', () => {}).end(JSON.stringify(object));
+        try {
+          return (JSON.parse((await running).stdout) as [Foreseen])[0];
+        } catch (error) {
+          const { stderr } = error as { stderr?: string };
+          throw new QuorateError('PLAN_UNFORESEEN', stderr?.split('\n')[0] || messageOf(error));
+        }
+      }, signal),
   };
 }
 

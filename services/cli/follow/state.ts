@@ -25,10 +25,26 @@ export interface KnownCluster {
   decision: Decision | undefined;
 }
 
+/** Of so many records that have no resource, the newest are kept: a record may come before its resource does. */
+const mostStrays = 100;
+
 export function createClusterState(engines: readonly Engine[]): ClusterState {
   const resources = new Map(engines.map((engine) => [engine.name, new Map<string, KubeObject>()]));
   const pods = new Map<string, KubeObject>();
   const last = new Map<string, { decision: Decision; roles: Record<string, string> }>();
+  const listed = new Set<string>();
+  let sweepAtSize = 0;
+  // Each scheduled backup has a new name, and NATS has records of clusters that are long gone.
+  const sweep = () => {
+    const present = new Set(
+      [...resources].flatMap(([engine, objects]) => [...objects.values()].map((each) => keyOf(engine, each))),
+    );
+    const strays = [...last].filter(
+      ([key, { decision }]) => listed.has(decision.engine.name) && !present.has(key),
+    );
+    for (const [key] of strays.slice(0, -mostStrays)) last.delete(key);
+    sweepAtSize = last.size + mostStrays;
+  };
   const clusters = (): KnownCluster[] => {
     const podsOf = Map.groupBy(pods.values(), ({ metadata: { namespace = 'default', labels: has = {} } }) =>
       formatKey({ engine: has[labels.engine] ?? '', namespace, name: has[labels.cluster] ?? '' }),
@@ -47,6 +63,7 @@ export function createClusterState(engines: readonly Engine[]): ClusterState {
     resource(engine, change) {
       const objects = resources.get(engine.name);
       if (objects !== undefined) follow(objects, change);
+      if (change.type === 'listed') listed.add(engine.name);
     },
     pod(change) {
       follow(pods, change);
@@ -55,7 +72,9 @@ export function createClusterState(engines: readonly Engine[]): ClusterState {
       const engine = engines.find(({ name }) => name === decision.engine.name);
       const known = last.get(decision.key);
       if (engine === undefined || (known && known.decision.time > decision.time)) return;
+      last.delete(decision.key);
       last.set(decision.key, { decision, roles: rolesOf(engine, decision) });
+      if (last.size >= sweepAtSize) sweep();
     },
     clusters,
     views() {

@@ -96,3 +96,20 @@ test('App: the last member is restarted first, and the last one goes; claims gro
   assert.deepEqual((await foreseen({ members: 2 }))('deletePod'), ['example-2']);
   assert.deepEqual((await foreseen({ storage: { size: '2Gi' } }))('growClaim'), members);
 });
+
+test('App: a command that is only in the edit is run in no pod', async () => {
+  for (const commands of [{}, { role: ['role'], leave: ['leave'] }]) {
+    const ran = new Set<string>();
+    const node = simulatedNode('app', {
+      ...anyProgram(),
+      exec(_, command) {
+        ran.add(command.join(' '));
+        return { exitCode: 0, output: '' };
+      },
+    });
+    const story = storyWith(app as Engine, node, appSpec.parse({ image: 'nginx:1', ...commands }));
+    const steps = await stepsFor(story, { members: 2, role: ['rm', 'this'], leave: ['rm', 'that'] });
+    assert.deepEqual(steps('deletePod'), ['example-2']);
+    assert.deepEqual([...ran], Object.keys(commands));
+  }
+});

@@ -69,7 +69,8 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
   const { kube, now, signal } = looking;
   const { engine, key, present, resource, edit, changes } = edited;
   const memory = remembering(kube);
-  const look = () => engine.observe({ key, kube: memory.kube, resource, signal });
+  const observed = resource && withPresentCommands(engine, resource, present);
+  const look = () => engine.observe({ key, kube: memory.kube, resource: observed, signal });
   let facts = await look();
   // The first questions of a process are its slowest: nobody is taken for silent who has not been asked twice.
   if (present && engine.margin?.(facts)?.away.length !== 0) facts = await look();
@@ -105,6 +106,18 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
     forecast: rest,
     blocked: blocked && { ...blocked, since },
   };
+}
+
+/** An edit may be half typed, and nobody has applied it: so real pods are given only the commands that they get anyway. */
+function withPresentCommands(
+  { commandFields = [] }: Engine,
+  edited: KubeObject,
+  present: KubeObject | undefined,
+): KubeObject {
+  if (commandFields.length === 0) return edited;
+  const fieldsOf = (resource: KubeObject | undefined, areCommands: boolean) =>
+    Object.entries(resource?.['spec'] ?? {}).filter(([name]) => commandFields.includes(name) === areCommands);
+  return { ...edited, spec: Object.fromEntries([...fieldsOf(edited, false), ...fieldsOf(present, true)]) };
 }
 
 /** The kube, and all that was read from it. */

@@ -4,11 +4,13 @@ import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { type ConnectOptions, connectKube } from '../../../libs/kube/client.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
 import { wait } from '../../../libs/service/backoff.ts';
+import type { Installed } from '../../cli/follow/installed.ts';
 import { fieldManager } from '../../cli/foresee/edit.ts';
-import { type Foreseen, foreseeEdit } from '../../cli/foresee/foresee.ts';
+import { foreseeEdit } from '../../cli/foresee/foresee.ts';
 import type { Manifest } from '../../cli/foresee/manifest.ts';
 import { eachRecord, followRecords } from '../../cli/records/live.ts';
 import type { Address, Cluster, ClustersLine, Editable, RecordsLine } from '../model/answers.ts';
+import { hasMembers } from '../model/picture.ts';
 import { applyEdit, type Editing, planEdit, resourceText } from './edits.ts';
 import type { Fleet } from './fleet.ts';
 import type { Api, Asked } from './http.ts';
@@ -23,7 +25,7 @@ export interface Sources {
   /** How a user reaches the API of a kube; `undefined` where there is no such kube. */
   reach(kube: string, user: User): ConnectOptions | undefined;
   /** Where this process cannot reach the members of a kube: who foresees in its place. */
-  foreseeThere?: ((kube: string) => ((manifest: Manifest) => Promise<Foreseen>) | undefined) | undefined;
+  foreseeThere?: ((kube: string) => Installed['foresee'] | undefined) | undefined;
   mayApply: boolean;
 }
 
@@ -67,7 +69,8 @@ async function whyReadOnly({ mayApply }: Sources, user: User, address: Address):
 async function allowed({ users }: Sources, asked: Asked, what: 'see' | 'edit') {
   const user = await users(asked.token);
   const key = parseKey(asked.key);
-  const engine = key && engineOf(key.engine);
+  // Backups, presets and upgrades have keys too, but the console is of clusters.
+  const engine = key && hasMembers(key.engine) ? engineOf(key.engine) : undefined;
   if (!key || !engine || !(await user.may('see', asked)) || !(await user.may(what, asked)))
     throw new QuorateError('CONSOLE_REFUSED', `Kubernetes gives you no right to ${what} ${asked.key}`);
   return { user, key, engine };
@@ -85,13 +88,15 @@ async function* clusters(
     const visible: typeof sent = new Map();
     // Rights are the same for all clusters of a kind in a namespace.
     const scopes = Map.groupBy(fleet.clusters(), ([name]) => name.slice(0, name.lastIndexOf('/')));
-    for (const scope of scopes.values()) {
+    const seen = [...scopes.values()].map(async (scope) => {
       const first = scope[0]?.[1];
-      if (!first || !(await user.may('see', first))) continue;
+      if (!first || !(await user.may('see', first))) return { scope: [], hasBackups: false };
       const hasBackups =
         scope.some(([, { backups }]) => backups.length > 0) && (await user.may('see backups', first));
+      return { scope, hasBackups };
+    });
+    for (const { scope, hasBackups } of await Promise.all(seen))
       for (const [name, cluster] of scope) visible.set(name, [cluster, hasBackups]);
-    }
     const changed = [...visible].flatMap(([name, [cluster, hasBackups]]) => {
       const [before, hadBackups] = sent.get(name) ?? [];
       return before === cluster && hadBackups === hasBackups
@@ -110,6 +115,8 @@ async function* clusters(
 
 /** The clocks of NATS and of this machine may differ by so much, in milliseconds. The page leaves out what comes twice. */
 const overlapMs = 30_000;
+/** So many records wait for a reader. With more its stream is ended, and the page asks anew. */
+const mostWaiting = 5000;
 
 async function* records(sources: Sources, asked: Asked): AsyncGenerator<RecordsLine> {
   const { key } = await allowed(sources, asked, 'see');
@@ -120,9 +127,18 @@ async function* records(sources: Sources, asked: Asked): AsyncGenerator<RecordsL
   yield* eachRecord(bus, { kube, key, signal });
   const fresh: RecordsLine[] = [{ isWhole: true }];
   let failure: unknown;
-  followRecords(bus, { kube, key, signal }, from, (entry) => fresh.push(entry)).catch((error) => {
-    failure = error;
-  });
+  const stalled = new AbortController();
+  const keep = (entry: RecordsLine) => {
+    if (failure || fresh.push(entry) <= mostWaiting) return;
+    failure = new QuorateError('CONSOLE_REFUSED', 'the records are read more slowly than they come');
+    fresh.length = 0;
+    stalled.abort();
+  };
+  followRecords(bus, { kube, key, signal: AbortSignal.any([signal, stalled.signal]) }, from, keep).catch(
+    (error) => {
+      failure ??= error;
+    },
+  );
   for (let tick = 1; !signal.aborted; tick++) {
     if (failure) throw failure;
     await allowed(sources, asked, 'see');
@@ -142,10 +158,12 @@ async function editing<Result>(
   const reach = sources.reach(asked.kube, user);
   if (!reach) throw new QuorateError('KUBE_REFUSED', `there is no kube ${asked.kube}`);
   const [kube, dryKube] = [connectKube({ ...reach, fieldManager }), connectKube({ ...reach, dryRun: true })];
-  const here = (manifest: Manifest) =>
-    foreseeEdit({ kube, dryKube, now: Date.now, signal: asked.signal }, manifest);
+  const { signal } = asked;
+  const there = sources.foreseeThere?.(asked.kube);
+  const foresee = (manifest: Manifest) =>
+    there ? there(manifest, signal) : foreseeEdit({ kube, dryKube, now: Date.now, signal }, manifest);
   try {
-    return await work({ engine, key, kube, foresee: sources.foreseeThere?.(asked.kube) ?? here }, user);
+    return await work({ engine, key, kube, foresee }, user);
   } finally {
     await Promise.all([kube.close(), dryKube.close()]);
   }

@@ -105,6 +105,8 @@ export function createFleet(natsUrl: string | undefined): Fleet {
           ),
           natsUrl !== undefined &&
             followDecisions({ natsUrl, kube: id, log, since: 'last', signal }, (decision) => {
+              // Of a backup, only its resource is shown.
+              if (!hasMembers(decision.engine.name)) return;
               const isOf = ({ namespace }: (typeof scopes)[number]) =>
                 !namespace || decision.key.split('/')[1] === namespace;
               scopes.find(isOf)?.state.decision(decision);

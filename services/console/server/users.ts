@@ -4,6 +4,7 @@ import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { Right, WatchableKube } from '../../../libs/kube/client.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
 import { backupResource } from '../../../libs/members/backup/resource.ts';
+import { createTurns, type InTurn } from '../../../libs/service/turns.ts';
 import type { Address } from '../model/answers.ts';
 
 /** Who asks. The console has no rights of its own to give: it asks Kubernetes what this user may do. */
@@ -22,12 +23,17 @@ export type Users = (token: string) => Promise<User>;
 const knownForMs = 10_000;
 /** Beyond so many answers, those that count no more are thrown away. */
 const mostAnswers = 1000;
+/** So many questions of one user are under way at once, and so many connections are theirs. */
+const mostReviews = 8;
+/** The connections of a user who has asked nothing for so long are closed, in milliseconds. */
+const idleMs = 30_000;
 
 const digestOf = (token: string): Buffer => createHash('sha256').update(token).digest();
 
 /** One user: who started the console, and was told this token. */
 export function owner(secret: string, home: WatchableKube): Users {
-  const user = userOf(undefined, home.id, (right) => home.may(right), false);
+  const inTurn = createTurns(mostReviews);
+  const user = userOf(undefined, home.id, (right) => inTurn(() => home.may(right)), false);
   return async (token) => {
     if (timingSafeEqual(digestOf(token), digestOf(secret))) return user;
     throw new QuorateError('CONSOLE_UNKNOWN_USER', 'open the address that "quorate ui" has printed');
@@ -37,24 +43,36 @@ export function owner(secret: string, home: WatchableKube): Users {
 /** Everybody whose token the Kubernetes API takes. `connect` reaches that API as them. */
 export function kubernetesUsers(homeId: string, connect: (token: string) => WatchableKube): Users {
   const known = remembered<User>();
+  const connections = new Map<string, { kube: WatchableKube; inTurn: InTurn; idle: NodeJS.Timeout }>();
+  const close = async (token: string) => {
+    const connection = connections.get(token);
+    connections.delete(token);
+    clearTimeout(connection?.idle);
+    await connection?.kube.close();
+  };
+  const review = async (token: string, right: Right) => {
+    const connection = connections.get(token) ?? {
+      kube: connect(token),
+      inTurn: createTurns(mostReviews),
+      idle: setTimeout(close, idleMs, token).unref(),
+    };
+    connections.set(token, connection);
+    try {
+      return await connection.inTurn(() => {
+        connection.idle.refresh();
+        return connection.kube.may(right);
+      });
+    } catch (error) {
+      if (!(error instanceof QuorateError && error.fields['status'] === 401)) throw error;
+      await close(token);
+      throw new QuorateError('CONSOLE_UNKNOWN_USER', 'Kubernetes does not take the token');
+    }
+  };
   return (token) =>
     known(digestOf(token).toString('hex'), async () => {
-      const review = async (right: Right) => {
-        const kube = connect(token);
-        try {
-          return await kube.may(right);
-        } catch (error) {
-          const isUnknown = error instanceof QuorateError && error.fields['status'] === 401;
-          throw isUnknown
-            ? new QuorateError('CONSOLE_UNKNOWN_USER', 'Kubernetes does not take the token')
-            : error;
-        } finally {
-          await kube.close();
-        }
-      };
       // Any question shows whether the token is taken.
-      await review({ verb: 'list', group: '', resource: 'pods' });
-      return userOf(token, homeId, review, true);
+      await review(token, { verb: 'list', group: '', resource: 'pods' });
+      return userOf(token, homeId, (right) => review(token, right), true);
     });
 }
 

@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { createMemoryKube } from '../../../libs/kube/memory-kube.ts';
+import { resourceTypes } from '../../../libs/kube/object.ts';
+import { findInstalled } from './installed.ts';
+
+test("a pod with Quorate's label in another namespace is not taken for Quorate", async () => {
+  const kube = createMemoryKube();
+  const put = (namespace: string) =>
+    kube.put(resourceTypes.pod, {
+      ...{ apiVersion: 'v1', kind: 'Pod', status: { phase: 'Running' } },
+      metadata: { namespace, name: 'operator', labels: { 'app.kubernetes.io/name': 'quorate' } },
+      spec: { containers: [{ name: 'operator', env: [{ name: 'REDIS_URL', value: namespace }] }] },
+    });
+  const found = async () => (await findInstalled(kube, 'kubeconfig', 'quorate'))?.settings['REDIS_URL'];
+  put('a-tenant');
+  assert.equal(await found(), undefined);
+  put('quorate');
+  assert.equal(await found(), 'quorate');
+});

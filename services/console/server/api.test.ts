@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { apiOf, type Sources } from './api.ts';
+
+/** The records of a key for a user who may do all, from a bus whose records never end. */
+function recordsOf(key: string, signal: AbortSignal) {
+  const left = Promise.withResolvers<number>();
+  async function* read(wanted: { stream: string; follow?: true; signal: AbortSignal }) {
+    if (!wanted.follow) return;
+    let count = 0;
+    for (; !wanted.signal.aborted && count < 20_000; count++)
+      yield { subject: 'quorate.events.any', time: new Date(), payload: '{}' };
+    left.resolve(count);
+    if (!wanted.signal.aborted) throw new Error('it is followed for ever');
+  }
+  const sources = { users: async () => ({ may: async () => true }), bus: () => ({ read }) };
+  const asked = { kube: 'local', key, text: '', digest: '', token: '', signal };
+  const lines = apiOf(sources as unknown as Sources).streams['records']?.(asked) ?? assert.fail();
+  return { lines: lines[Symbol.asyncIterator](), left: left.promise };
+}
+
+test('records are not kept without end for a reader that has stalled', async (t) => {
+  const { lines, left } = recordsOf('etcd/default/db', t.signal);
+  await lines.next();
+  assert.ok((await left) <= 5001);
+  await assert.rejects(async () => {
+    while (!(await lines.next()).done);
+  }, /more slowly than they come/);
+});
+
+test('what is no cluster is not answered for', async (t) => {
+  for (const engine of ['preset', 'upgrade', 'backup'])
+    await assert.rejects(recordsOf(`${engine}/default/db`, t.signal).lines.next(), {
+      code: 'CONSOLE_REFUSED',
+    });
+});
