@@ -175,13 +175,31 @@ test('kubectl logs shows the log of etcd itself', async () => {
 });
 
 /** Runs one line as a person's shell would, in a second terminal; `quorate up` would be found by its folder. */
-async function shell(line: string): Promise<string> {
+function begin(line: string) {
   const { KUBECONFIG, NATS_URL, ...environment } = process.env;
   const programs = [dirname(environment['KUBECTL'] ?? ''), resolve('node_modules/.bin')];
   const places = { KUBECONFIG: stage.kubeconfigPath, NATS_URL: stage.operator.natsUrl };
   const env = { ...environment, ...places, PATH: [...programs, environment['PATH']].join(':') };
-  const { stdout } = await promisify(execFile)('/bin/sh', ['-ec', line], { env, timeout: 150_000 });
-  return stdout;
+  return promisify(execFile)('/bin/sh', ['-ec', line], { env, timeout: 150_000 });
+}
+
+const shell = async (line: string): Promise<string> => (await begin(line)).stdout;
+
+/** The console runs until Ctrl-C. What its page does, test/console judges. */
+async function assertServesPage(): Promise<void> {
+  const running = begin('exec quorate ui --no-open');
+  let printed = '';
+  running.child.stdout?.on('data', (text: string) => {
+    printed += text;
+  });
+  try {
+    const address = () => /http:\S+(?=\s)/.exec(printed)?.[0];
+    await Promise.race([running, until('it tells its address', address, 150_000)]);
+    assert.match(await (await fetch(address() ?? '')).text(), /<title>.*Quorate/);
+  } finally {
+    running.child.kill('SIGINT');
+  }
+  await running;
 }
 
 /** What each line must have printed, by how it begins: a line without an entry here fails the test. */
@@ -196,6 +214,7 @@ const expected: Record<string, RegExp> = {
 };
 
 async function assertWorks(line: string): Promise<void> {
+  if (line === 'npx quorate ui') return assertServesPage();
   const [, pattern] = Object.entries(expected).find(([start]) => line.startsWith(start)) ?? [];
   assert.ok(pattern, `the test knows what to expect of: ${line}`);
   assert.match(await shell(line), pattern, line);
