@@ -187,7 +187,8 @@ const shell = async (line: string): Promise<string> => (await begin(line)).stdou
 
 /** The console runs until Ctrl-C. What its page does, test/console judges. */
 async function assertServesPage(): Promise<void> {
-  const running = begin('exec quorate ui --no-open');
+  // Without npx, which would not pass the signal on.
+  const running = begin(`exec '${process.execPath}' node_modules/.bin/quorate ui --no-open`);
   let printed = '';
   running.child.stdout?.on('data', (text: string) => {
     printed += text;
