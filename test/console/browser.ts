@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, type TestContext } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { findPrograms } from '../../services/cli/toolchain/find.ts';
+import { until } from '../wait.ts';
 
 export const sizes = { desk: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } };
 
@@ -60,6 +62,18 @@ export const part = (page: Page, name: string | RegExp): Locator =>
 
 export const button = (within: Page | Locator, name: string | RegExp): Locator =>
   within.getByRole('button', { name, exact: true });
+
+/** Waits until these are the texts, in this order. The page draws in several turns, so no single look at it counts. */
+export async function untilTexts(all: Locator, wanted: string[]): Promise<void> {
+  let texts: string[] = [];
+  const isShown = async () => {
+    texts = await all.filter({ visible: true }).allTextContents();
+    return isDeepStrictEqual(texts, wanted);
+  };
+  await until(`the page shows ${wanted.join(', ')}`, isShown, limitMs).catch((cause: unknown) => {
+    throw new Error(`the page shows ${texts.join(', ')}`, { cause });
+  });
+}
 
 /** What the picture says of each member. */
 export const membersIn = (within: Locator): Promise<string[]> =>

@@ -17,7 +17,17 @@ import { createKubectl } from '../e2e/bench/kubectl.ts';
 import { canary, canaryEnvironment } from '../e2e/canary.ts';
 import { etcdCluster, untilServed } from '../e2e/stage.ts';
 import { until } from '../wait.ts';
-import { button, drop, type Look, limitMs, membersIn, openBrowser, part, picture } from './browser.ts';
+import {
+  button,
+  drop,
+  type Look,
+  limitMs,
+  membersIn,
+  openBrowser,
+  part,
+  picture,
+  untilTexts,
+} from './browser.ts';
 import { folder, quorate, startUi } from './command.ts';
 
 /** The console on a sandbox with real databases. The tests follow each other, as the life of the cluster `orders` goes on. */
@@ -118,12 +128,7 @@ test('Now: all clusters, and first the one that needs a person', async (t) => {
   for (const name of ['orders', 'sessions', 'ledger']) await row(page, name).getByText('Healthy').waitFor();
   await row(page, 'tokens').getByText('Blocked').waitFor();
   await row(page, 'orders').getByText('3 of 3 serve, 1 can be lost').waitFor();
-  assert.deepEqual(await page.locator('.which b').allTextContents(), [
-    'tokens',
-    'ledger',
-    'orders',
-    'sessions',
-  ]);
+  await untilTexts(page.locator('.which b'), ['tokens', 'ledger', 'orders', 'sessions']);
   await picture(page, 'clusters');
   await row(page, 'tokens').click();
   await page.getByRole('note').getByText('correct the named fields').waitFor();
@@ -138,7 +143,7 @@ test('Now: members in their groups, with their roles and whom they follow, on a 
   const page = await openCluster(t, 'sessions');
   await page.getByText('2 of 2 in a group serve, 1 can be lost').waitFor();
   await page.locator('.fact').first().waitFor();
-  assert.deepEqual(await page.locator('.frame').allTextContents(), ['shard 1', 'shard 2', 'shard 3']);
+  await untilTexts(page.locator('.frame'), ['shard 1', 'shard 2', 'shard 3']);
   await until(
     'there are three arrows',
     async () => (await page.getByLabel(/^sessions-\d follows sessions-\d$/).count()) === 3,
@@ -281,8 +286,8 @@ test('an installed Quorate is reached by the kubeconfig alone; without the right
   await edit(page, 'size: 3', 'size: 4');
   await page.getByText('started without the right to apply').waitFor();
   assert.ok(await button(page, 'Apply…').isDisabled());
-  assert.match(await readFile(calls, 'utf8'), /--container operator .* -- quorate plan --json/);
   const planned = await planning;
+  assert.match(await readFile(calls, 'utf8'), /--container operator .* -- quorate plan --json/);
   const forced = await fetch(new URL('api/apply', reading.address), {
     ...{ method: 'POST', headers: { authorization: planned.request().headers()['authorization'] ?? '' } },
     body: JSON.stringify({ ...planned.request().postDataJSON(), digest: (await planned.json()).digest }),
@@ -311,8 +316,8 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   const file = join(folder, 'edit.json');
   await writeFile(file, JSON.stringify(orders(4)));
   const [{ forecast }] = JSON.parse(await quorate(['plan', '--json', '-f', file], settings)) as [Foreseen];
-  assert.deepEqual(
-    await steps.allTextContents(),
+  await untilTexts(
+    steps,
     forecast.steps.map(({ step }) => step),
   );
   await picture(page, 'next');

@@ -9,7 +9,7 @@ import type { Page } from 'playwright-core';
 import { encodeRecording, type RecordingEntry } from '../../libs/engine/recording.ts';
 import { readRecording, writeRecording } from '../../services/cli/records/file.ts';
 import { until } from '../wait.ts';
-import { button, drop, limitMs, membersIn, openBrowser, part, picture } from './browser.ts';
+import { button, drop, limitMs, membersIn, openBrowser, part, picture, untilTexts } from './browser.ts';
 import { folder, quorate } from './command.ts';
 
 /** The page as a file, with no server at all, on the recording of a real run: a person deletes a pod of a cluster of three. */
@@ -30,15 +30,12 @@ test('a dropped recording has lanes that zoom; the picture moves along, and each
   await picture(page, 'drop');
   await drop(page, recording);
   await untilMembers(page, 'db-1,db-3,db-4');
-  assert.deepEqual(await page.locator('.vis-labelset .vis-label').allInnerTexts(), [
-    'Status',
-    'Kubernetes',
-    'Passes',
-    'Steps',
-  ]);
+  await untilTexts(page.locator('.vis-labelset .vis-label'), ['Status', 'Kubernetes', 'Passes', 'Steps']);
 
-  const handle = (await page.locator('.vis-custom-time.cursor').boundingBox()) ?? assert.fail();
-  await page.mouse.move(handle.x, handle.y + 10);
+  const cursor = page.locator('.vis-custom-time.cursor');
+  // That waits until it stands still.
+  await cursor.hover({ position: { x: 0, y: 10 } });
+  const handle = (await cursor.boundingBox()) ?? assert.fail();
   await page.mouse.down();
   await page.mouse.move(600, handle.y + 10, { steps: 4 });
   await page.mouse.up();

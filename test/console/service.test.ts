@@ -13,7 +13,7 @@ import { reply, startScriptedApi, testToken } from '../kube-api.ts';
 import { startNats } from '../servers.ts';
 import { startService } from '../service-process.ts';
 import { until } from '../wait.ts';
-import { button, limitMs, openBrowser } from './browser.ts';
+import { button, limitMs, openBrowser, untilTexts } from './browser.ts';
 import { folder, startUi } from './command.ts';
 
 /**
@@ -158,7 +158,7 @@ test('each user sees what Kubernetes lets them, and no more once a right is take
   await page.getByText('Kubernetes does not take the token').waitFor();
   await signIn(page, 'shopkeeper');
   await page.getByRole('heading', { name: '1 cluster' }).waitFor();
-  assert.deepEqual(await page.locator('.which b').allTextContents(), ['carts']);
+  await untilTexts(page.locator('.which b'), ['carts']);
 
   const ask = (token: string, name: string, kube: string, key: string) =>
     statusOf(`${address}api/${name}`, { authorization: `Bearer ${token}` }, { kube, key });

@@ -35,7 +35,11 @@ test('the example becomes three ready members within seconds of kubectl apply', 
 
 test('the status has every field that users of the etcd operator know', async () => {
   await cluster.settled(3);
-  const resource = watched.resource(name);
+  // Of three that are ready one may be too slow to say so, for a moment.
+  const resource = await until('all three are ready', () => {
+    const now = watched.resource(name);
+    return statusOf(now).readyMembers === 3 && conditionOf(now, 'Recovering')?.status === 'False' && now;
+  });
   const { conditions = [], ...status } = statusOf(resource);
   assert.deepEqual(status, {
     phase: 'Running',
@@ -46,7 +50,7 @@ test('the status has every field that users of the etcd operator know', async ()
     clientPort: 2379,
     members: { ready: members, unready: [] },
     currentVersion: version,
-    observedGeneration: resource?.metadata.generation,
+    observedGeneration: resource.metadata.generation,
     binding: { name: `${name}-app` },
   });
   const held = Object.fromEntries(conditions.map(({ type, status: holds }) => [type, holds]));

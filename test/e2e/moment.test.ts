@@ -125,12 +125,21 @@ describe('back to any moment', { concurrency: true }, () => {
 
       const [of, back, never] = [{ kind, name }, `${name}-back`, `${name}-never`];
       await restore(never, { of, at: '2100-01-01T00:00:00Z', cluster: { name, replace: true } });
+      // Beside the next one it could end as superseded.
+      await until('it is refused', async () => (await endOf(never))?.reason === 'BackupUnfit', limitMs);
+      assert.match((await endOf(never))?.message ?? '', RegExp(`${name} is as it was: .*all is kept until`));
       await restore(back, { of, at: moment, cluster: { name, replace: true } });
       await until('it is as it was', async () => (await endOf(back))?.status === 'True', limitMs);
-      const found = await sql('SELECT text FROM orders ORDER BY text');
+      // The primary gets its label a pass later.
+      const answerTo = (text: string) => sql(text).catch(() => undefined);
+      const found = await until(
+        'it answers',
+        () => answerTo('SELECT text FROM orders ORDER BY text'),
+        limitMs,
+      );
       assert.deepEqual(found.split('\n'), ['after the failover', 'before all', 'without the pod']);
-      if (also) await until(`it works: ${also.make}`, async () => (await sql(also.ask)) === '1', limitMs);
-      assert.match((await endOf(never))?.message ?? '', RegExp(`${name} is as it was: .*all is kept until`));
+      if (also)
+        await until(`it works: ${also.make}`, async () => (await answerTo(also.ask)) === '1', limitMs);
     });
   }
 });

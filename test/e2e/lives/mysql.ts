@@ -66,7 +66,7 @@ async function eventsGoOn(living: Living): Promise<void> {
       return rows.map(({ state }) => state).join();
     });
   await living.until('scheduled events run on the primary', async () => {
-    return (await states()) === 'rests DISABLED,runs ENABLED';
+    return (await states().catch(() => '')) === 'rests DISABLED,runs ENABLED';
   });
 }
 

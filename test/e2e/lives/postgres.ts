@@ -59,8 +59,11 @@ async function readsAnotherCertificate({ seen, name, pods, until, rests }: Livin
   const shown = () => Promise.all(addressesOf(pods(), 5432).map((each) => certificateAt(each, authority)));
   const before = await shown();
   await seen.stage.kubectl('delete', 'secret', `${name}-tls`);
-  await until('all show another certificate', async () =>
-    (await shown()).every((serial) => !before.includes(serial)),
+  await until('all show another certificate', () =>
+    shown().then(
+      (serials) => serials.every((serial) => !before.includes(serial)),
+      () => false,
+    ),
   );
   await rests(runs.length);
   assert.deepEqual(pods().map(containerOf), runs, 'none was started again');

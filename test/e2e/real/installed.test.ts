@@ -33,7 +33,10 @@ describe('Quorate as the chart installs it', () => {
   test('keeps the history when the pod of NATS is lost', async () => {
     await stage.kubectl('delete', 'pod', 'quorate-nats-0', '--namespace', namespace);
     await stage.kubectl('rollout', 'status', 'statefulset/quorate-nats', '--namespace', namespace);
-    assert.match(await whyItIsThere(), /did createPod/);
+    // Its service leads there a moment later.
+    await until('the history is told', async () =>
+      /did createPod/.test(await whyItIsThere().catch(() => '')),
+    );
   });
 
   test('takes the claim of NATS away and makes one again by an upgrade', async () => {
