@@ -56,6 +56,25 @@ spec:
                   minimum: 1
                   maximum: 50
                   format: int32
+                racks:
+                  minItems: 3
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      name:
+                        type: string
+                        pattern: ^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$
+                        description: What Cassandra calls it.
+                      nodeSelector:
+                        description: "Its members run on nodes with these labels, e.g. {topology.kubernetes.io/zone: eu-1a}."
+                        type: object
+                        additionalProperties:
+                          type: string
+                    required:
+                      - name
+                  description: Members are dealt out over these, and copies of a row are in different ones. A cluster has racks
+                    from its beginning, or never. More can be added.
                 storage:
                   default:
                     size: 10Gi

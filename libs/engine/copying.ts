@@ -27,7 +27,12 @@ export interface Copying {
    * Makes a data folder of the files of a copy, which are in `backup` below that folder: the last thing before the member
    * starts. It may have been done before, and the member may have run since: then its data stays as it is.
    */
-  settle(folder: string): Promise<void>;
+  settle?(folder: string): Promise<void>;
+  /**
+   * In place of that, where no member can begin with files: brings a copy into a new cluster, by these members that serve. It may have
+   * been begun before, and begins anew then.
+   */
+  fill?(hosts: string[], parts: KeptPart[], access: Access): Promise<void>;
   /** Where a database keeps a log of what is written, by which a copy can be brought to any later moment. */
   log?: WrittenLog;
   /** Where a copy is one file that other tools write and read, too: its name, and how they tell that it is whole. */
@@ -97,6 +102,13 @@ export interface Copy {
 
 /** How many there are, by the database's own word for many of them, e.g. `{ keys: 12 }`. */
 export type Counts = Record<string, number>;
+
+/** A file of a copy that is in its store. */
+export interface KeptPart {
+  name: string;
+  /** Gives its content to `use`. Rejects where that does; or in the end, if it is not as it was kept. */
+  read(use: (content: Readable) => Promise<void>): Promise<void>;
+}
 
 /** A file of a copy. */
 export interface CopyPart {

@@ -1,6 +1,7 @@
 import type { Step } from '../engine/contract.ts';
 import { externalNames } from './external-access.ts';
 import type { PodFact } from './facts/facts.ts';
+import { isForClients } from './groups.ts';
 import { addressOf, externalServiceName, memberName, memberNumber } from './names.ts';
 import { seedNumbers } from './notes.ts';
 import { addressAnnotation, externalService } from './objects/services.ts';
@@ -46,14 +47,15 @@ const externalAddress = (world: World, number: number): string | undefined =>
 /** Why clients outside do not reach this member as the spec asks for, if so. */
 export function whyUnreached(world: World, number: number): string | undefined {
   const { cluster, template } = world;
-  if (!template.external || newAddress(world, number) !== undefined) return undefined;
+  if (!template.external || !isForClients(world, number) || newAddress(world, number) !== undefined)
+    return undefined;
   return isCertified(world)
     ? `the service ${externalServiceName(cluster.name, number)} has no port yet`
     : `the certificate in the secret ${ownCertificate(cluster.name).secret} is not good for ${template.external.host} yet`;
 }
 
-/** The template of one member: with its own address outside, as soon as that is known. */
-export function templateFor(world: World, number: number): Template {
+/** The template with this member's own address outside, as soon as that is known. */
+export function withAddress(world: World, number: number): Template {
   const { template } = world;
   const address = externalAddress(world, number);
   if (address === undefined) return template;
@@ -68,8 +70,11 @@ export function templateFor(world: World, number: number): Template {
 export const isAddressAwaited = ({ external, externalAddress: known }: Template, part: string): boolean =>
   part === externalPath && external !== undefined && known === undefined;
 
+const servedNumbers = (world: World): number[] =>
+  expectedNumbers(world).filter((number) => isForClients(world, number));
+
 /** All members that are there, and those that come next: each begins with its address. */
-function servedNumbers(world: World): number[] {
+function expectedNumbers(world: World): number[] {
   const { cluster, notes, rules, template } = world;
   const here = wantedNames(world).flatMap((name) => memberNumber(cluster.name, name) ?? []);
   if (rules.isGapless) return here;
@@ -85,7 +90,7 @@ export const externalServices = (world: World, formed: boolean) =>
     ? [undefined, ...servedNumbers(world)].map((number) =>
         externalService(
           ...([world.rules, world.cluster] as const),
-          number === undefined ? world.template : templateFor(world, number),
+          number === undefined ? world.template : withAddress(world, number),
           ...([formed, number] as const),
         ),
       )

@@ -18,6 +18,8 @@ const mostNumbers = 99_999_999;
 const notesSchema = z.object({
   /** How many members the cluster began with. While it has not formed, 0 means that it is to begin anew, after `lastNumber`. */
   seeds: z.number().int().min(0).max(mostNumbers),
+  /** The group of each of them, where members are in groups. */
+  seedGroups: z.array(z.string()).optional(),
   /** The highest member number ever given. A number is never given twice. */
   lastNumber: z.number().int().min(0).max(mostNumbers),
   /** True once they have formed a cluster: from then on no member is ever started as a new cluster. */

@@ -44,12 +44,12 @@ export function notesOn(cluster: string, claims: ClaimFact[]): Notes | undefined
 /** Makes it a claim of this cluster, with all that it says for the time after that. */
 export const taken = (
   { rules, cluster, template }: World,
-  { name, uid, resourceVersion }: ClaimFact,
+  { name, uid, resourceVersion, group }: ClaimFact,
   notes: Notes | undefined,
 ): TakeClaim => ({
   ...{ name, uid, resourceVersion },
   annotations: outlivingAnnotations(rules, cluster, template, notes),
-  labels: ownLabels(rules, cluster, name),
+  labels: ownLabels(rules, cluster, name, group),
 });
 
 /** `found`: when the data of an earlier cluster was found on it. */

@@ -21,8 +21,11 @@ export const plannerFor = <Spec, Said>(
         return role === undefined ? [] : [[name, role]];
       }),
     ),
-  ties: ({ members }) =>
+  ties: ({ members, pods }) =>
     Object.fromEntries(
-      Object.entries(members).map(([name, said]) => [name, rules.tie?.(said, name, members) ?? {}]),
+      Object.entries(members).map(([name, said]) => {
+        const group = pods.ok ? pods.value.find((pod) => pod.name === name)?.group : undefined;
+        return [name, { ...rules.tie?.(said, name, members), ...(group !== undefined && { group }) }];
+      }),
     ),
 });

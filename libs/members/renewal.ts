@@ -1,7 +1,6 @@
 import type { Blocked, Step } from '../engine/contract.ts';
-import { templateFor } from './external.ts';
 import { isKept, type PodFact } from './facts/facts.ts';
-import { memberNumber } from './names.ts';
+import { templateOf } from './member-template.ts';
 import { formatMadeWith, podMadeFor } from './objects/made-with.ts';
 import { hasEnded, takesConfig } from './situations/config.ts';
 import { differingFields } from './spec-applied.ts';
@@ -89,7 +88,7 @@ export function renew(
   const { name, uid } = pod;
   if (by === 'image') return { ...restartAs(world, pod, version, why, evidence), disruptive: true };
   if (by === 'pod') return { ...deletePod(pod, why, evidence), disruptive: true };
-  const template = templateFor(world, memberNumber(world.cluster.name, name) ?? 0);
+  const template = templateOf(world, pod);
   const args: ResizePod = {
     ...{ name, uid, resources: template.pod.resources ?? {} },
     notes: {

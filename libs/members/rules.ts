@@ -32,6 +32,8 @@ export interface Rules<Spec = any, Said = any, Start = any> {
    * goes with that, as `starting` and `stopping` of `situations/order.ts` do with this.
    */
   isGapless?: true;
+  /** Members begin empty also where the cluster begins with a backup. Its runbook sees to that, by `fill` of its `copying`. */
+  isLoaded?: true;
   /** The names of the members that an answer of one lists, where a database keeps such a list; `undefined` where it tells none. */
   listed?(said: Said): string[] | undefined;
   /** Whether a member that says this serves; it must be ready for Kubernetes as well. If absent, that is enough. */
@@ -52,6 +54,10 @@ export interface Rules<Spec = any, Said = any, Start = any> {
 export interface Template {
   /** How many there are to be. */
   members: number;
+  /** Where they are not all alike, see groups.ts. */
+  groups?: Groups | undefined;
+  /** That of the one member that this is for. */
+  group?: string | undefined;
   /** As a number alone, e.g. "3.4.23". */
   version: string;
   imageOf(version: string): string;
@@ -114,6 +120,15 @@ export interface Template {
   settings?: Record<string, unknown>;
   /** Where the spec says so, for people. */
   paths: { version: string; image: string; variables: string; claim: string; certificates?: string };
+}
+
+export interface Groups {
+  /** The group of each member that is wanted, in the order in which they are made. */
+  wanted: string[];
+  /** All groups, each with what its members have in place of what the template says. */
+  own: Record<string, Partial<Pick<Template, 'pod' | 'claim'>>>;
+  /** Clients come to the members of this group alone. */
+  forClients?: string;
 }
 
 export interface NewMember<Spec, Start> {

@@ -1,6 +1,7 @@
 import type { Condition } from '../engine/contract.ts';
-import { externalPath, isAddressAwaited, templateFor, whyUnreached } from './external.ts';
+import { externalPath, isAddressAwaited, whyUnreached } from './external.ts';
 import type { ClaimFact, PodFact } from './facts/facts.ts';
+import { templateOf } from './member-template.ts';
 import { memberNumber } from './names.ts';
 import { claimMadeFor, claimSizeOf, partsAsked } from './objects/made-with.ts';
 import { amountOf } from './quantity.ts';
@@ -44,7 +45,7 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
 
 /** Paths of the fields that the pod was not made with; none where it does not say what it was made with. */
 export function differingFields(world: World, pod: PodFact): string[] {
-  const template = templateFor(world, memberNumber(world.cluster.name, pod.name) ?? 0);
+  const template = templateOf(world, pod);
   const { paths } = template;
   const found: string[] = [];
   if (pod.image !== template.imageOf(pod.version)) found.push(paths.image);

@@ -4,6 +4,7 @@ import type { KubeObject } from '../kube/object.ts';
 import { addressFor, bindingSecretName } from './binding.ts';
 import { endExternalServices, externalServices, isCertified } from './external.ts';
 import type { OwnedFact, ShapedFact } from './facts/facts.ts';
+import { templateOf } from './member-template.ts';
 import { budgetShape, disruptionBudget } from './objects/budget.ts';
 import { claimSizeOf } from './objects/made-with.ts';
 import { metadata, ownLabels } from './objects/owned.ts';
@@ -34,8 +35,8 @@ export function mendLabels({ rules, cluster, pods, claims, services, budgets }: 
   const changed = (type: SetLabels['type'], facts: OwnedFact[]) =>
     facts
       .filter(({ labelled, deleting }) => !labelled && !deleting)
-      .map(({ name, uid }): Step => {
-        const args: SetLabels = { type, name, uid, labels: ownLabels(rules, cluster, name) };
+      .map(({ name, uid, group }): Step => {
+        const args: SetLabels = { type, name, uid, labels: ownLabels(rules, cluster, name, group) };
         const why = `${type} ${name}: its labels are put back, because it is found by them`;
         return { step: 'setLabels', subject: name, why, args };
       });
@@ -140,9 +141,19 @@ function mendBinding(world: World): Step[] {
   return [{ step: 'applyBinding', subject: name, why, args, independent: true }];
 }
 
-/** The steps for the disruption budget, by which so many pods must stay ready. */
-function mendBudget(world: World, least: number): Step[] {
-  const budget = disruptionBudget(world.rules, world.cluster, least);
+/**
+ * How many pods must stay ready: of all, or of each group. A drain takes one member of every group at once then. So that is for groups
+ * that do not need each other's members, and not for racks or for shards that vote.
+ */
+export type Least = number | Record<string, number>;
+
+const mendBudgets = (world: World, least: Least): Step[] =>
+  typeof least === 'number'
+    ? mendBudget(world, least)
+    : Object.entries(least).flatMap(([group, ofGroup]) => mendBudget(world, ofGroup, group));
+
+function mendBudget(world: World, least: number, group?: string): Step[] {
+  const budget = disruptionBudget(world.rules, world.cluster, least, group);
   const { name } = budget.metadata;
   const present = named(world.budgets, name);
   if (!needsMending(present, budgetShape(budget))) return [];
@@ -157,22 +168,17 @@ function mendBudget(world: World, least: number): Step[] {
 }
 
 /** Steps for claims that are smaller than the spec asks for by now. Nothing is lost by that, and no claim can shrink. */
-function growClaims({ template, claims }: World): Step[] {
-  const wanted = claimSizeOf(template);
-  const amount = amountOf(wanted ?? '');
-  if (wanted === undefined || amount === undefined) return [];
-  return claims
-    .filter(({ phase, deleting }) => phase === 'Bound' && !deleting)
-    .filter(({ size }) => (amountOf(size ?? '') ?? amount) < amount)
-    .map(({ name, uid, size }): Step => {
-      const args: GrowClaim = { name, uid, size: wanted };
-      return {
-        step: 'growClaim',
-        subject: name,
-        why: `claim ${name}: grows from ${size} to ${wanted}`,
-        args,
-      };
-    });
+function growClaims(world: World): Step[] {
+  return world.claims.flatMap(({ name, uid, size, phase, deleting }): Step[] => {
+    const wanted = claimSizeOf(templateOf(world, { name }));
+    const amount = amountOf(wanted ?? '');
+    if (wanted === undefined || amount === undefined || phase !== 'Bound' || deleting) return [];
+    if ((amountOf(size ?? '') ?? amount) >= amount) return [];
+    const args: GrowClaim = { name, uid, size: wanted };
+    return [
+      { step: 'growClaim', subject: name, why: `claim ${name}: grows from ${size} to ${wanted}`, args },
+    ];
+  });
 }
 
 const named = <Fact extends OwnedFact>(facts: Fact[], name: string): Fact | undefined =>
@@ -185,14 +191,14 @@ const needsMending = <Shape>(present: ShapedFact<Shape> | undefined, shape: Shap
  * Adds what a formed cluster lacks of all this to what was decided. `least` is how many pods must stay ready with that
  * done, so that no drain of nodes takes too many away; `undefined` where nobody can tell.
  */
-export function withStanding(world: World, decided: Decided, least: number | undefined): Decided {
+export function withStanding(world: World, decided: Decided, least: Least | undefined): Decided {
   const { steps = [] } = decided;
   const services = mendServices(world, true);
   const certificates = certificateSteps(world);
   // Where the storage cannot grow, nothing else may wait for it.
   const last = growClaims(world);
   const rest = [
-    ...(least === undefined ? [] : mendBudget(world, least)),
+    ...(least === undefined ? [] : mendBudgets(world, least)),
     ...mendLabels(world),
     ...noteBegun(world),
     ...mendPassword(world),

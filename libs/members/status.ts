@@ -97,7 +97,7 @@ export function statusFor(world: World, reason: string, { message }: Decided, he
       ),
       condition(
         ...(['Scaling', formed && (present !== wanted || isMoving)] as const),
-        [reason, present === wanted ? message : `${present} members, ${wanted} wanted`],
+        [reason, present === wanted || isMoving ? message : `${present} members, ${wanted} wanted`],
         ['SizeReached', sizeReached],
       ),
       condition(

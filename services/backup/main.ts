@@ -10,6 +10,7 @@ import {
   type Failed,
   type FetchJob,
   fetchJob,
+  fillJob,
   folders,
   jobVariable,
   type LogJob,
@@ -28,6 +29,7 @@ import { runProcess } from '../../libs/service/process.ts';
 import { version } from '../../libs/service/version.ts';
 import { openStore } from '../../libs/store/open.ts';
 import { fetchBackup } from './fetch.ts';
+import { fill } from './fill.ts';
 import { keepLog, saidOf } from './keep-log.ts';
 import { sayNeeded } from './needed.ts';
 import { verifyBackup } from './read.ts';
@@ -38,7 +40,7 @@ import { databasesOf, take } from './take.ts';
 
 /**
  * What runs in the pods of backups: `take` makes one, `verify` reads one, `fetch` and `settle` let a member begin with one, and `read`
- * reads what it has then; `load` brings one of some databases into a cluster that runs;
+ * reads what it has then; `load` brings one of some databases into a cluster that runs, and `fill` a whole one into a new cluster;
  * `log` keeps what is written between them, and `reach` looks whether that leads to a moment. The job is in the environment, secrets are mounted as
  * files, and the last words of the process are what a pass reads of it.
  */
@@ -91,6 +93,13 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
     await load(job.into.host, await place.store.read(job.folder, signal), accessFor({}, signal));
     return { isWhole: true } satisfies z.infer<typeof verified>;
   }
+  if (command === 'fill') {
+    const job = jobAs(fillJob);
+    const place = await placeOf(job);
+    await sayNeeded(job, place.store, new Date(), signal);
+    await fill({ ...place, job, signal }, await copyingOf(job.engine), accessFor(job, signal));
+    return { isWhole: true } satisfies z.infer<typeof verified>;
+  }
   if (command === 'read') {
     const job = jobAs(readJob);
     const counts = await readData(job, await copyingOf(job.engine), accessFor(job, signal));
@@ -100,7 +109,7 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
   const { settle, hasBegun, beginAgain, file, log } = await copyingOf(job.engine);
   // A member that runs as another user comes to its files by their group (`fsGroup`).
   process.umask(0o002);
-  if (command === 'settle') await settle(job.dataFolder);
+  if (command === 'settle') await settle?.(job.dataFolder);
   else if (!hasBegun?.(job.dataFolder)) {
     const place = await placeOf(job);
     await sayNeeded(job, place.store, new Date(), signal);

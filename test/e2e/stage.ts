@@ -3,8 +3,10 @@ import { basename } from 'node:path';
 import { after } from 'node:test';
 import type { StandingBlock } from '../../libs/engine/blocked.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
+import type { Stack } from '../../services/cli/processes/stack.ts';
 import { until } from '../wait.ts';
-import { readBench } from './bench/bench.ts';
+import { type Bench, readBench } from './bench/bench.ts';
+import { startSandbox } from './bench/sandbox.ts';
 import { type Place, startPlace } from './bench/start.ts';
 import { checkCanary } from './canary.ts';
 import { clusterKinds } from './kinds.ts';
@@ -31,8 +33,20 @@ export interface Stage extends Omit<Place, 'kubectl' | 'end'> {
  * Opens a stage for the tests of this file, and a watch of all that happens on it; both end after the last test.
  * What it is on is said by the environment (`readBench`).
  */
-export async function openStage(): Promise<{ stage: Stage; watched: Watched }> {
-  const stage = await startStage();
+export const openStage = async (): Promise<{ stage: Stage; watched: Watched }> =>
+  watching(await startStage(readBench()));
+
+/** The same in a sandbox of this file's own, whose processes it may kill. */
+export async function openOwnStage(): Promise<{ stage: Stage; watched: Watched; stack: Stack }> {
+  const { bench, stack, stop } = await startSandbox();
+  const stage = await startStage(bench).catch(async (error: unknown) => {
+    await stop();
+    throw error;
+  });
+  return { ...watching({ ...stage, stop: () => stage.stop().finally(stop) }), stack };
+}
+
+function watching(stage: Stage): { stage: Stage; watched: Watched } {
   const watched = watch(stage);
   after(async () => {
     await watched.stop();
@@ -45,9 +59,9 @@ export async function openStage(): Promise<{ stage: Stage; watched: Watched }> {
   return { stage, watched };
 }
 
-async function startStage(): Promise<Stage> {
+async function startStage(bench: Bench | undefined): Promise<Stage> {
   const file = basename(process.argv[1] ?? 'test').replace(/\.test\.ts$/, '');
-  const place = await startPlace(readBench(), `e2e-${file}-${randomBytes(2).toString('hex')}`);
+  const place = await startPlace(bench, `e2e-${file}-${randomBytes(2).toString('hex')}`);
   try {
     await untilServed(place);
   } catch (error) {

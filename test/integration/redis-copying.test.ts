@@ -22,7 +22,7 @@ const restore: Restore = async (folder, share) => {
   if (copying.hasBegun?.(folder)) return;
   await mkdir(join(folder, 'backup'), { recursive: true });
   for (const name of shareOf(parts, share)) await copyFile(join(kept, name), join(folder, 'backup', name));
-  await copying.settle(folder);
+  await copying.settle?.(folder);
 };
 
 const keys = Array.from({ length: 3000 }, (_, index) => `key-${index}`);

@@ -34,7 +34,7 @@ test('a member whose disk is full when its certificate is renewed keeps the old 
   const renewal = `ln -s /dev/full ${here(tlsPair)}.new; echo renewed >${here(`${tlsFolder}/tls.crt`)}`;
   program('cassandra', `${renewal}; while :; do /bin/sleep 0.1; done`);
   const script = begin.replaceAll(/\/(data|etc|quorate)\b/g, `${root}$&`);
-  const member = spawn('bash', ['-c', script, 'cassandra', '', 'begins', '', 'ring'], {
+  const member = spawn('bash', ['-c', script, 'cassandra', '', 'begins', '', 'ring', 'rack1'], {
     detached: true,
     env: { PATH: `${here('/bin')}:${process.env['PATH']}`, POD_IP: host, SETTINGS: '' },
     stdio: ['ignore', 'ignore', 'pipe'],

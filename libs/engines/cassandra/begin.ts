@@ -29,7 +29,7 @@ fi`;
 
 /**
  * Its arguments: the hosts of others that it is to find, `begins` if it begins the cluster alone, the address of the lost member whose
- * place it takes, and the name of the ring.
+ * place it takes, the name of the ring, and its rack.
  *
  * One that names itself among those to find begins without the data of others. So only who begins the cluster does, and who has
  * joined: after an outage of all, somebody has to be the first. It names its address, since its name may not be known yet.
@@ -60,7 +60,7 @@ done
 rm -rf conf
 cp -r /etc/cassandra conf
 rm -f conf/cassandra-topology.properties
-printf 'dc=dc1\nrack=rack1\n' >conf/cassandra-rackdc.properties
+printf 'dc=dc1\nrack=%s\n' "$5" >conf/cassandra-rackdc.properties
 {
   printf '%s' "$SETTINGS"
   cat <<YAML

@@ -49,7 +49,12 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
 async function factOf(session: Session): Promise<MemberFact> {
   const { query } = session;
   const [[id, version] = []] = await query('SELECT host_id, release_version FROM system.local');
-  const peers = await query('SELECT host_id, peer FROM system.peers_v2');
+  const peers = await query('SELECT host_id, peer, rack FROM system.peers_v2');
+  const known = peers
+    // Cassandra writes them piece by piece.
+    .filter(([peer]) => peer)
+    .map(([peer, address, rack]) => ({ id: uuidOf(peer), ip: inetOf(address), rack: textOf(rack) }))
+    .sort((a, b) => (a.id < b.id ? -1 : 1));
   const keyspaces = await query('SELECT keyspace_name, replication FROM system_schema.keyspaces');
   const copied = keyspaces.map(([name, replication]) => ({
     keyspace: textOf(name),
@@ -62,13 +67,8 @@ async function factOf(session: Session): Promise<MemberFact> {
   return {
     id: uuidOf(id),
     version: textOf(version),
-    peers: Object.fromEntries(
-      peers
-        // Cassandra writes them piece by piece.
-        .filter(([peer]) => peer)
-        .map(([peer, address]) => [uuidOf(peer), inetOf(address)] as const)
-        .sort(([a], [b]) => (a < b ? -1 : 1)),
-    ),
+    peers: Object.fromEntries(known.map((each) => [each.id, each.ip])),
+    racks: Object.fromEntries(known.map((each) => [each.id, each.rack])),
     ...(isGuarded(access?.copies ?? 0) && { users: await usersIn(session) }),
     repaired: await repairedIn(
       session,

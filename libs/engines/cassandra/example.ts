@@ -9,14 +9,14 @@ export const example: Example = {
       'Look at it; describe says what was done and why:',
       'kubectl get cassandras,pods && kubectl describe cassandra example-cassandra',
     ],
-    [
-      'Write, and read:',
-      `kubectl get secret example-cassandra-app -o jsonpath='{.data.password}' | base64 --decode | kubectl exec -i example-cassandra-1 -- sh -c 'cqlsh -u app -p "$(cat)" example-cassandra-client -e "$1"' cql "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}; CREATE TABLE shop.orders (id text PRIMARY KEY, what text); INSERT INTO shop.orders (id, what) VALUES ('1', 'a book'); SELECT * FROM shop.orders"`,
-    ],
     ['See the ring:', 'kubectl exec example-cassandra-1 -- nodetool status'],
     [
       'Grow it to four members; the new one gets its share of the data:',
       'kubectl scale cassandra example-cassandra --replicas=4',
+    ],
+    [
+      'Write, and read:',
+      `kubectl get secret example-cassandra-app -o jsonpath='{.data.password}' | base64 --decode | kubectl exec -i example-cassandra-1 -- sh -c 'cqlsh -u app -p "$(cat)" example-cassandra-client -e "$1"' cql "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}; CREATE TABLE shop.orders (id text PRIMARY KEY, what text); INSERT INTO shop.orders (id, what) VALUES ('1', 'a book'); SELECT * FROM shop.orders"`,
     ],
   ],
 };

@@ -15,6 +15,8 @@ import { app, type CassandraSpec, cassandraSpec } from './resource.ts';
 import { cassandraRules } from './rules.ts';
 import { modeIn } from './tls.ts';
 
+const racks = ['a', 'b', 'c'].map((name) => ({ name, nodeSelector: { zone: name } }));
+
 test('whatever happens, no confirmed write is lost, and the ring has the members that are asked for', () =>
   tellStories(
     {
@@ -22,10 +24,13 @@ test('whatever happens, no confirmed write is lost, and the ring has the members
       hasSurprises: true,
       mayBeginEmpty: true,
       spec: fc
-        .tuple(fc.integer({ min: 1, max: 5 }), fc.constantFrom('4.1.10', '5.0.0'))
-        .map(([members, version]) => cassandraSpec.parse({ members, version })),
+        .tuple(fc.integer({ min: 1, max: 5 }), fc.constantFrom('4.1.10', '5.0.0'), fc.boolean())
+        .map(([members, version, hasRacks]) =>
+          cassandraSpec.parse({ members, version, ...(hasRacks && { racks }) }),
+        ),
       edits: {
         membersChanged: (spec, pick) => ({ ...spec, members: 1 + (pick % 6) }),
+        rackAdded: (spec) => (spec.racks ? { ...spec, racks: [...racks, { name: 'd' }] } : spec),
         versionChanged: (spec, pick) => ({ ...spec, version: `5.${pick % 3}.0` }),
         settingChanged: (spec, pick) => ({ ...spec, config: { concurrent_writes: pick % 3 } }),
         tlsChanged: (spec, pick) => ({ ...spec, tls: pick % 3 ? {} : undefined }),

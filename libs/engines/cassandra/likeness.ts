@@ -73,6 +73,7 @@ export function cassandraLikeness(
   let given = 0;
   /** The ids that have a place, and where each was last. All know it alike. */
   const ring = new Map<string, string>();
+  const racks = new Map<string, string>();
   const confirmed = new Map<string, Set<number>>(parts.map((part) => [part, new Set()]));
   const violations: string[] = [];
   const keyspaces = ['data'];
@@ -129,6 +130,8 @@ export function cassandraLikeness(
     const [replaced] = [...ring].find(([, ip]) => ip === data.replaces) ?? [];
     const mayJoin = replaced === undefined ? areAllUp() && (ring.size > 0 || begins) : joined().length > 0;
     if (!mayJoin || !areAlike(server)) return;
+    if (replaced !== undefined && racks.get(replaced) !== racks.get(data.id))
+      violations.push(`${process.name} takes a place in another rack`);
     change(() => {
       if (replaced !== undefined) ring.delete(replaced);
       ring.set(data.id, process.ip);
@@ -223,12 +226,14 @@ export function cassandraLikeness(
     isRecoverable: () =>
       ring.size > 0 && [...ring.keys()].every((id) => kept().some((data) => data.id === id)),
     start(process) {
-      const [begins, replaces = ''] = process.command.slice(5);
+      const [begins, replaces = '', , rack = ''] = process.command.slice(5);
       process.disk['data'] ??= {
         ...{ id: `id-${++given}`, state: 'joining', replaces, parts: {} },
       } satisfies Data;
       const data = dataOf(process.disk) as Data;
       if (replaces) data.replaces = replaces;
+      if ((racks.get(data.id) ?? rack) !== rack) violations.push(`${process.name} begins in another rack`);
+      racks.set(data.id, rack);
       if (data.state === 'left') return 'This node was decommissioned and will not rejoin the ring';
       if (data.state === 'joined') ring.set(data.id, process.ip);
       const server = { process, data, begins: begins === 'begins' };
@@ -253,6 +258,7 @@ export function cassandraLikeness(
       const said = answers[name];
       if (!said?.ok) return undefined;
       for (const [id, ip] of Object.entries(said.value.peers)) if (!ring.has(id)) ring.set(id, ip);
+      for (const [id, rack] of Object.entries(said.value.racks)) racks.set(id, rack);
       const data: Data = {
         ...{ id: said.value.id, state: 'joined', replaces: '', parts: {} },
         ...(said.value.users && { users: { ...said.value.users } }),
@@ -271,6 +277,7 @@ export function cassandraLikeness(
           const peers = [...ring].filter(([other]) => other !== id).sort(([a], [b]) => (a < b ? -1 : 1));
           return {
             ...{ id, version: '5.0.9', peers: Object.fromEntries(peers) },
+            racks: Object.fromEntries(peers.map(([other]) => [other, racks.get(other) ?? ''])),
             ...(users && { users: { ...users } }),
             repaired: Object.fromEntries(keyspaces.map((name) => [name, repaired[name] ?? 0])),
           };

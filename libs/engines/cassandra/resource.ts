@@ -13,6 +13,26 @@ export const mostMembers = 50;
 /** Applications come as this user. It may make keyspaces, owns those, and can let others use them. */
 export const app = 'app';
 
+const rack = z.object({
+  name: z
+    .string()
+    .regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, 'lower-case letters, digits and dashes')
+    .describe('What Cassandra calls it.'),
+  nodeSelector: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe('Its members run on nodes with these labels, e.g. {topology.kubernetes.io/zone: eu-1a}.'),
+});
+
+const racks = z
+  .array(rack)
+  // Cassandra finds no place in the ring for the third member of two racks.
+  .min(3, 'three at least: one for each copy of the data')
+  .refine((all) => new Set(all.map(({ name }) => name)).size === all.length, 'each has a name of its own')
+  .describe(
+    'Members are dealt out over these, and copies of a row are in different ones. A cluster has racks from its beginning, or never. More can be added.',
+  );
+
 const fields = z.object({
   version: z
     .string()
@@ -29,6 +49,7 @@ const fields = z.object({
     .describe(
       'How many members there are. One joins or leaves at a time, and gets or gives its share of the data.',
     ),
+  racks: racks.optional(),
   storage: storage.default({ size: '10Gi' }).describe('The volume of each member.'),
   config: z
     .record(z.string(), z.unknown())

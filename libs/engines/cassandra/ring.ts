@@ -1,4 +1,5 @@
 import { isKept, type PodFact } from '../../members/facts/facts.ts';
+import { balanceOf, groupOf } from '../../members/groups.ts';
 import { memberNumber } from '../../members/names.ts';
 import { type World as AnyWorld, claimOf, wantedNames } from '../../members/world.ts';
 import type { CassandraSpec } from './resource.ts';
@@ -30,6 +31,8 @@ export interface Place {
   name: string | undefined;
   /** Where that member was last. */
   ip: string;
+  /** `undefined` in a cluster without racks. */
+  rack: string | undefined;
 }
 
 export const numberIn = ({ cluster }: Pick<AnyWorld, 'cluster'>, name: string): number =>
@@ -45,8 +48,14 @@ export const numbersIn = (world: AnyWorld): number[] =>
 export const hasData = (world: AnyWorld, name: string): boolean =>
   world.pods.some((pod) => pod.name === name) || isKept(claimOf(world, numberIn(world, name)));
 
+/** Whether the rack of this member has more members than it is to have. */
+export function isRackOverfull(world: AnyWorld, name: string): boolean {
+  const rack = groupOf(world, numberIn(world, name));
+  return balanceOf(world).surplus.some((number) => groupOf(world, number) === rack);
+}
+
 export function ringOf(world: AnyWorld<CassandraSpec, CassandraSaid>): Ring {
-  const { facts, pods, notes } = world;
+  const { facts, pods, notes, template } = world;
   const members = pods.flatMap((pod): Member[] => {
     const said = facts.members[pod.name];
     return said?.ok && pod.ip !== null ? [{ name: pod.name, ip: pod.ip, pod, said: said.value }] : [];
@@ -61,7 +70,8 @@ export function ringOf(world: AnyWorld<CassandraSpec, CassandraSaid>): Ring {
       const name = places.find(([, noted]) => noted.id === id)?.[0];
       // It may be that of a member that has joined a moment ago.
       const isGone = name === undefined ? pods.every(isNoted) : !hasData(world, name);
-      return isGone ? [{ id, name, ip }] : [];
+      const rack = template.groups && members.map(({ said }) => said.racks[id]).find(Boolean);
+      return isGone ? [{ id, name, ip, rack }] : [];
     });
   return { members, lost };
 }

@@ -1,6 +1,6 @@
 import { memberHost } from '../../members/names.ts';
 import { withoutPassword } from '../../members/password.ts';
-import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
+import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { begin, dataFolder, ports, tlsFolder } from './begin.ts';
 import { app, type CassandraSpec, cassandraResource, mostMembers } from './resource.ts';
@@ -36,6 +36,7 @@ function template(spec: CassandraSpec): Template {
   const { version, image, members, storage, config, backup, password, users, pod = {}, paused } = spec;
   return {
     ...{ members, version, paused, pod, ports, users, backup },
+    groups: groupsOf(spec),
     password: { ...password, members: true },
     user: app,
     imageOf: (tag) => `${image}:${tag}`,
@@ -46,12 +47,23 @@ function template(spec: CassandraSpec): Template {
   };
 }
 
+/** Members are dealt out over the racks in turn, so that none has much more than another while they join. */
+function groupsOf({ racks, members, pod = {} }: CassandraSpec): Groups | undefined {
+  if (!racks) return undefined;
+  const own = racks.map(({ name, nodeSelector }) => [
+    name,
+    { pod: { ...pod, nodeSelector: { ...pod.nodeSelector, ...nodeSelector } } },
+  ]);
+  const wanted = Array.from({ length: members }, (_, index) => racks[index % racks.length]?.name ?? '');
+  return { wanted, own: Object.fromEntries(own) };
+}
+
 function process({
   cluster,
   spec,
   number,
   start,
-  template: { tls },
+  template: { tls, group: rack = 'rack1' },
 }: NewMember<CassandraSpec, Start>): MemberProcess {
   const { peers, replaces } = Array.isArray(start) ? { peers: start, replaces: '' } : start;
   const others = peers.filter((other) => other !== number).slice(0, mostSeeds);
@@ -61,7 +73,7 @@ function process({
       ...['bash', '-c', begin, 'cassandra'],
       others.map((other) => memberHost(cluster, other)).join(' '),
       // What is no flag, Kubernetes reads anew for each start. Rings of the same name would take each other's members in.
-      ...['$(FIRST_START)', replaces, `${cluster.namespace}/${cluster.name}`],
+      ...['$(FIRST_START)', replaces, `${cluster.namespace}/${cluster.name}`, rack],
     ],
     firstStart: peers.includes(number) ? 'begins' : '',
     variables: [{ name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } }],

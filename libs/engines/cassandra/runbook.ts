@@ -10,6 +10,7 @@ import {
 } from '../../members/situations/birth.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configTaken } from '../../members/situations/config.ts';
+import { groupsChanged } from '../../members/situations/groups.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { renewing, waiting } from '../../members/situations/order.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
@@ -50,6 +51,7 @@ const runbook: Situation<World>[] = [
   ...[paused, badName, predecessorLeft, dataFound, replacing, notesDamaged, notesLost, notesOutdated()],
   ...[
     originDamaged,
+    groupsChanged('spec.racks'),
     certificateFirst,
     notBegunWith<World>(() => 1),
     passwordMissing,

@@ -10,6 +10,8 @@ export interface MemberFact {
   version: string;
   /** The others that it knows to have a place in the ring: their ids, and where they were last. */
   peers: Record<string, string>;
+  /** The rack of each of them, by its id. */
+  racks: Record<string, string>;
   /** By the name of each user, which password it was told last; absent while anybody can come as Cassandra's first user. */
   users?: Record<string, string>;
   /**

@@ -19,7 +19,7 @@ export const tlsFolder = '/etc/kafka-tls';
 export const tlsPair = `${dataFolder}/tls.pem`;
 
 /**
- * `listening`: what its configuration says of how it listens. The arguments: the member's number and host, the id of the cluster, the
+ * `listening`: what its configuration says of what it is, and how it listens. The arguments: the member's number and host, the id of the cluster, the
  * controllers that it is to find, and those that begin the cluster, if it is one of them. Only an empty volume is formatted, and beside
  * its place until that is done: so it never happens twice.
  */
@@ -36,7 +36,6 @@ ${readZone}
 cat >server.properties <<CFG
 initial.broker.registration.timeout.ms=86400000
 $SETTINGS
-process.roles=broker,controller
 node.id=$number
 controller.quorum.bootstrap.servers=$peers
 log.dirs=${dataFolder}/log

@@ -1,35 +1,30 @@
-import type * as Kafka from '@platformatic/kafka';
-import { messageOf } from '../../errors/catalogue.ts';
-import type { TrustedName } from '../../members/credentials.ts';
 import type { Connection, Connect as ConnectTo } from '../../members/engine.ts';
 import { ports, tlsPorts } from './begin.ts';
-import { isKafkaError, kafkaError } from './errors.ts';
-import { type Move, nextMoves, throttledCopies } from './moving.ts';
-import { isRefusal, refusalsIn } from './refusals.ts';
+import { isClosed, speakTo } from './connection.ts';
+import { type Move, throttledCopies } from './moving.ts';
+import { brokersOf, featuresOf, least, ofAll, ofBroker, partitionsOf, quorumOf, rates } from './questions.ts';
+import { isRefusal } from './refusals.ts';
 import { requestsOf, timeoutMs } from './requests.ts';
-import {
-  type ControllerFact,
-  type GroupFact,
-  type MemberFact,
-  type Partition,
-  partitionsFact,
-  zonesFact,
-} from './said.ts';
+import { type ControllerFact, isMoving, type MemberFact, type Partition } from './said.ts';
 import type { Listener } from './tls.ts';
-import { changeTopics, ofTopic, readTopics, set, settingsOf } from './topic-requests.ts';
+import { changeTopics, ofTopic, readTopics, set } from './topic-requests.ts';
 import type { Topic, TopicsChange, TopicsFact } from './topics.ts';
 import { type UserKeeper, userKeeper } from './user-requests.ts';
 
-/** What is asked of one member, and told to all through it. */
+/** What is asked of one member, and told to all through it. Votes are a matter of the controller that leads, and all else of a broker. */
 export interface KafkaMember extends Connection<MemberFact> {
   /** Gives the controller a vote that listens there. */
   addVoter(voter: Voter, listeners: Listener[]): Promise<void>;
   /** Has all others find it there. `epoch`: that of the leader. */
   updateVoter(voter: Voter, listeners: Listener[], epoch: number): Promise<void>;
   removeVoter(voter: Voter): Promise<void>;
+  /** Has it count these members no more for the features that all know. They will never be there again. */
+  forget(gone: number[]): Promise<void>;
   partitions(): Promise<Partition[]>;
   /** Begins to move them, with so many bytes a second at most for each member. */
   move(moves: Move[], bytesPerSecond: number): Promise<void>;
+  /** Lets partitions that are on their way stay where they were. */
+  cancelMoves(): Promise<void>;
   /** Limits what moves already to so many bytes a second. */
   limit(bytesPerSecond: number): Promise<void>;
   /** Has all partitions take writes while so many copies are in sync, unless their topics say otherwise. */
@@ -47,82 +42,39 @@ export interface KafkaMember extends Connection<MemberFact> {
 export type Voter = Pick<ControllerFact, 'number' | 'directory'>;
 export type Connect = ConnectTo<KafkaMember>;
 
-/** How a connection comes with TLS, to members whose certificate is good for this name. */
-export const tlsOptions = (tls: TrustedName | undefined) =>
-  tls ? { tls: { ca: tls.authority, servername: tls.name, ...tls.pair } } : {};
-
-/** It takes a second to load, which those are spared who have no Kafka. */
-const load = () => import('@platformatic/kafka');
-
-/** Numbers of Kafka's protocol, in requests about settings. */
-const ofBroker = 4 as const;
+/** Numbers of Kafka's protocol. */
 const remove = 1 as const;
 const ofControllers = 2;
 
-/** The settings that all members have. Those of one member can be set at that member alone. */
-const ofAll = '';
-
-const rates = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
 const lists = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
-const least = 'min.insync.replicas';
 
 const setForAll = (names: string[], value: number) => ({
   ...{ resourceType: ofBroker, resourceName: ofAll },
   configs: names.map((name) => ({ name, configOperation: set, value: String(value) })),
 });
 
-/** A controller that has not caught up for so long is behind, in milliseconds. */
-const behindMs = 5000;
+/** Of a member that has only the other part. */
+function noSuchPart(error: unknown): null {
+  if (isClosed(error)) return null;
+  throw error;
+}
 
 export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
   const here = tls ? tlsPorts : ports;
-  /** Runs this on a connection of its own. */
-  async function at<Value>(
-    port: number,
-    use: (connection: Kafka.Connection, kafka: typeof Kafka) => Promise<Value>,
-  ): Promise<Value> {
-    const kafka = await load();
-    const connection = new kafka.Connection('quorate', {
-      connectTimeout: timeoutMs,
-      requestTimeout: timeoutMs,
-      ...tlsOptions(tls),
-    });
-    // Whoever waits for it is told.
-    connection.on('error', () => undefined);
-    const { promise: aborted, reject } = Promise.withResolvers<never>();
-    const abort = () => reject(signal.reason);
-    signal.addEventListener('abort', abort);
-    try {
-      signal.throwIfAborted();
-      const work = async () => {
-        await connection.connect(ip, port);
-        return use(connection, kafka);
-      };
-      return await Promise.race([work(), aborted]);
-    } catch (error) {
-      throw asOurs(error);
-    } finally {
-      signal.removeEventListener('abort', abort);
-      connection.socket?.destroy();
-    }
-  }
-
-  function asOurs(error: unknown): unknown {
-    if (isKafkaError(error, 'KAFKA_REFUSED') || isKafkaError(error, 'KAFKA_UNREACHABLE')) return error;
-    const refusals = refusalsIn(error).map(({ apiId, serverErrorMessage }) => serverErrorMessage || apiId);
-    if (refusals.length === 0)
-      return kafkaError('KAFKA_UNREACHABLE', `${ip}: ${messageOf(error)}`, {}, error);
-    return kafkaError('KAFKA_REFUSED', `${ip}: ${[...new Set(refusals)].join('; ')}`, {}, error);
-  }
+  const at = speakTo(ip, signal, tls);
 
   return {
     async look() {
-      const quorum = await at(here.controller, quorumOf);
-      return at(here.client, async (connection, kafka) => {
-        if (quorum) return { role: 'leader', group: await groupOf(connection, kafka, quorum) };
-        await kafka.metadataV12.api.async(connection, [], false, false);
-        return { role: 'follower' };
-      });
+      const quorum = await at(here.controller, quorumOf).catch(noSuchPart);
+      if (quorum === null) return { role: 'broker', ofBrokers: await at(here.client, brokersOf) };
+      if (quorum) {
+        const ofBrokers = await at(here.client, brokersOf).catch(noSuchPart);
+        return { role: 'leader', quorum, ...(ofBrokers && { ofBrokers }) };
+      }
+      await at(here.client, (connection, kafka) =>
+        kafka.metadataV12.api.async(connection, [], false, false),
+      ).catch(noSuchPart);
+      return { role: 'follower' };
     },
     // A member passes them on to who led when it last asked, so the leader itself is told.
     addVoter: (voter, listeners) =>
@@ -136,6 +88,14 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
       }),
     removeVoter: (voter) =>
       at(here.controller, (connection, kafka) => requestsOf(kafka).removeVoter.async(connection, voter)),
+    // Kafka keeps what those said who are gone, and uses nothing that they did not know. It lists none that has only said where it
+    // listens for others, with TLS or without.
+    forget: (gone) =>
+      at(here.controller, async (connection, kafka) => {
+        const { known } = await featuresOf(connection, kafka);
+        for (const number of gone)
+          await requestsOf(kafka).registerController.async(connection, number, known);
+      }),
     partitions: () =>
       at(here.client, async (connection, kafka) => (await partitionsOf(connection, kafka)).partitions),
     move: (moves, bytesPerSecond) =>
@@ -156,6 +116,20 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
           partitions: some.map(({ index, after }) => ({ partitionIndex: index, replicas: after })),
         }));
         await kafka.alterPartitionReassignmentsV0.api.async(connection, timeoutMs, true, topics);
+      }),
+    cancelMoves: () =>
+      at(here.client, async (connection, kafka) => {
+        const moving = (await partitionsOf(connection, kafka)).partitions.filter(isMoving);
+        const topics = [...Map.groupBy(moving, ({ topic }) => topic)].map(([name, some]) => ({
+          name,
+          partitions: some.map(({ index }) => ({ partitionIndex: index, replicas: null })),
+        }));
+        await kafka.alterPartitionReassignmentsV0.api
+          .async(connection, timeoutMs, true, topics)
+          .catch((error: unknown) => {
+            // It has arrived meanwhile.
+            if (!isRefusal(error, 'NO_REASSIGNMENT_IN_PROGRESS')) throw error;
+          });
       }),
     limit: (bytesPerSecond) =>
       at(here.client, async (connection, kafka) => {
@@ -191,15 +165,9 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
         for (const some of [topics.map(off(ofTopic, lists)), [off(ofBroker, rates)(ofAll)]])
           await kafka.incrementalAlterConfigsV1.api.async(connection, some, false);
       }),
-    async raiseFeatures(gone) {
-      const features = await at(here.client, featuresOf);
-      // Kafka keeps what those said who are gone, and uses nothing that they did not know. It lists none that has only said where it
-      // listens for others, with TLS or without.
-      await at(here.controller, async (connection, kafka) => {
-        for (const number of gone)
-          await requestsOf(kafka).registerController.async(connection, number, features.known);
-      });
-      await at(here.client, async (connection, kafka) => {
+    raiseFeatures: (gone) =>
+      at(here.client, async (connection, kafka) => {
+        const features = await featuresOf(connection, kafka);
         for (const number of gone)
           await kafka.unregisterBrokerV0.api.async(connection, number).catch((error: unknown) => {
             if (!isRefusal(error, 'BROKER_ID_NOT_REGISTERED')) throw error;
@@ -208,104 +176,6 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
           ...{ feature, maxVersionLevel: known, upgradeType: kafka.FeatureUpgradeTypes.UPGRADE },
         }));
         await kafka.updateFeaturesV1.api.async(connection, timeoutMs, updates, false);
-      });
-    },
+      }),
   };
 };
-
-type Quorum = Kafka.describeQuorumV2.DescribeQuorumResponsePartition &
-  Pick<Kafka.describeQuorumV2.DescribeQuorumResponse, 'nodes'>;
-
-/** `undefined` where it does not lead. */
-async function quorumOf(connection: Kafka.Connection, kafka: typeof Kafka): Promise<Quorum | undefined> {
-  const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-  try {
-    const { topics: found, nodes } = await kafka.describeQuorumV2.api.async(connection, topics);
-    const quorum = found[0]?.partitions[0];
-    return quorum && { ...quorum, nodes };
-  } catch (error) {
-    if (isRefusal(error, 'NOT_LEADER_OR_FOLLOWER')) return undefined;
-    throw error;
-  }
-}
-
-async function groupOf(
-  connection: Kafka.Connection,
-  kafka: typeof Kafka,
-  { leaderEpoch, currentVoters, observers, nodes }: Quorum,
-): Promise<GroupFact> {
-  const latest = Math.max(...currentVoters.map(({ lastCaughtUpTimestamp }) => Number(lastCaughtUpTimestamp)));
-  const controllers = (some: Quorum['currentVoters']) =>
-    some
-      .map((each): ControllerFact => {
-        const isCurrent = latest - Number(each.lastCaughtUpTimestamp) < behindMs;
-        return { number: each.replicaId, directory: each.replicaDirectoryId, isCurrent };
-      })
-      .sort((a, b) => a.number - b.number);
-  const { partitions, brokers, ...zones } = await partitionsOf(connection, kafka);
-  const behind = partitions.filter(({ copies, inSync }) => inSync.length < copies.length);
-  const settings = await settingsOf(connection, kafka, [
-    { resourceType: ofBroker, resourceName: ofAll, configurationKeys: [...rates, least] },
-    ...[...new Set(behind.map(({ topic }) => topic))].map((topic) => ({
-      ...{ resourceType: ofTopic, resourceName: topic, configurationKeys: [least] },
-    })),
-  ]);
-  const { held } = await featuresOf(connection, kafka);
-  const forAll = (name = '') => {
-    const value = settings.get(`${ofAll} ${name}`);
-    return value == null ? null : Number(value);
-  };
-  return {
-    ...{ epoch: leaderEpoch, voters: controllers(currentVoters), observers: controllers(observers), brokers },
-    ...zones,
-    listeners: Object.fromEntries(
-      nodes.map(({ nodeId, listeners }) => [nodeId, listeners.map(({ name }) => name).sort()]),
-    ),
-    partitions: partitionsFact(partitions, brokers, (topic) =>
-      Number(settings.get(`${topic} ${least}`) ?? 1),
-    ),
-    uneven: nextMoves(partitions, brokers, zones.zones).length,
-    rate: forAll(rates[0]),
-    leastInSync: forAll(least),
-    held,
-  };
-}
-
-async function partitionsOf(connection: Kafka.Connection, kafka: typeof Kafka) {
-  const { metadataV12, listPartitionReassignmentsV0 } = kafka;
-  const { brokers, topics } = await metadataV12.api.async(connection, null, false, false).catch((error) => {
-    // A partition without a leader is an error in an answer that is whole.
-    if (error instanceof kafka.ResponseError && 'response' in error)
-      return error.response as Kafka.metadataV12.MetadataResponse;
-    throw error;
-  });
-  const moving = await listPartitionReassignmentsV0.api.async(connection, timeoutMs, null);
-  const leaving = new Map(
-    moving.topics.flatMap(({ name, partitions }) =>
-      partitions.map(({ partitionIndex, removingReplicas }) => [
-        `${name}-${partitionIndex}`,
-        removingReplicas,
-      ]),
-    ),
-  );
-  const partitions = topics.flatMap(({ name, partitions: some }) =>
-    some.map(({ partitionIndex: index, leaderId, replicaNodes: copies, isrNodes }): Partition => {
-      const wanted = copies.filter((number) => !leaving.get(`${name}-${index}`)?.includes(number));
-      const leader = leaderId < 0 ? undefined : leaderId;
-      return { topic: name ?? '', index, leader, copies, wanted, inSync: isrNodes };
-    }),
-  );
-  const numbers = brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
-  return { partitions, brokers: numbers, ...zonesFact(brokers) };
-}
-
-async function featuresOf(connection: Kafka.Connection, kafka: typeof Kafka) {
-  const { supportedFeatures: known = [], finalizedFeatures = [] } = await kafka.apiVersionsV3.api.async(
-    ...([connection, 'quorate', '1'] as const),
-  );
-  const held = known.flatMap(({ name, maxVersion }): [string, [number, number]][] => {
-    const used = finalizedFeatures.find((each) => each.name === name)?.maxVersionLevel ?? 0;
-    return used < maxVersion ? [[name, [used, maxVersion]]] : [];
-  });
-  return { known, held: Object.fromEntries(held) };
-}

@@ -11,7 +11,7 @@ import { runsAsAsked } from '../../members/testing/stories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import { kafkaBy } from './index.ts';
 import { kafkaLikeness } from './likeness.ts';
-import { externalAddress } from './likeness-listeners.ts';
+import { externalAddress, isBroker } from './likeness-listeners.ts';
 import { type KafkaSpec, kafkaResource, kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import { votersFor } from './situations/members.ts';
@@ -34,7 +34,13 @@ function isReachedOutside(node: SimulatedNode, { externalAccess, members }: Kafk
     const wanted = type === 'NodePort' ? `${host}:${nodePort}` : `${process.name}.${host}:9097`;
     return externalAddress(process) === wanted;
   };
-  return services.length === members + 1 && node.running().every(isSent);
+  return (
+    services.length === members + 1 &&
+    node
+      .running()
+      .filter((process) => isBroker({ process }))
+      .every(isSent)
+  );
 }
 
 test('whatever happens, no confirmed message is lost, no partition stops for a restart, and members get what is theirs', () =>
@@ -44,10 +50,18 @@ test('whatever happens, no confirmed message is lost, no partition stops for a r
       hasSurprises: true,
       mayBeginEmpty: true,
       spec: fc
-        .integer({ min: 1, max: 5 })
-        .map((members) => kafkaSpec.parse({ members, featuresAfter: '5s' })),
+        .tuple(
+          fc.integer({ min: 1, max: 5 }),
+          fc.constantFrom(undefined, undefined, { members: 1 }, { members: 3 }),
+        )
+        .map(([members, controllers]) => kafkaSpec.parse({ members, controllers, featuresAfter: '5s' })),
       edits: {
         membersChanged: (spec, pick) => ({ ...spec, members: 1 + (pick % 6) }),
+        controllersChanged: (spec, pick) =>
+          spec.controllers
+            ? { ...spec, controllers: { ...spec.controllers, members: 1 + 2 * (pick % 3) } }
+            : spec,
+        rateChanged: (spec, pick) => ({ ...spec, moveRate: `${1 + (pick % 3)}Mi` }),
         versionChanged: (spec, pick) => ({ ...spec, version: `4.4.${pick % 3}` }),
         settingChanged: (spec, pick) => ({ ...spec, config: { 'log.retention.hours': pick % 3 } }),
         tlsChanged: (spec, pick) =>
@@ -100,7 +114,7 @@ test('whatever happens, no confirmed message is lost, no partition stops for a r
           isAtGoal: (wanted, { reason }) =>
             isRunning(wanted) &&
             isReachedOutside(node, wanted) &&
-            likeness.isWhole(names(), votersFor(wanted.members)) &&
+            likeness.isWhole(names(), votersFor(wanted.controllers?.members ?? wanted.members)) &&
             (!wanted.users || hasUsers(likeness.users().access, wanted)) &&
             // The last round of either way waits until applications have read of it.
             (reason === announced.reason ||

@@ -1,33 +1,44 @@
 import type { Engine, ObserveContext } from '../../engine/contract.ts';
+import { jobPodsOf } from '../../members/backup/observe.ts';
 import { engineFor } from '../../members/engine.ts';
 import { answer } from '../../members/observe.ts';
 import { aheadOf } from '../../members/simulate/ahead.ts';
 import { type Connect, connectKafka } from './client.ts';
+import { copying } from './copying.ts';
 import { example } from './example.ts';
-import { groupOf } from './group.ts';
 import { kafkaLikeness } from './likeness.ts';
+import { overviewOf } from './overview.ts';
 import { planner } from './planner.ts';
 import { type KafkaSpec, kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import type { KafkaFacts } from './said.ts';
+import { loaderKey } from './situations/loading.ts';
 import { kafkaSteps } from './steps.ts';
 
-/** How long the leader may take to tell of topics, in milliseconds. */
+/** How long a broker may take to tell of topics, in milliseconds. */
 const answerTimeoutMs = 5000;
 
-/** The topics that the spec asks for, and the users, as the leader knows them. */
+/** The topics that the spec asks for and the users, as a broker knows them; and the pods that bring a backup. */
 async function observeMore(
   facts: KafkaFacts,
-  { resource, signal }: ObserveContext,
+  context: ObserveContext,
   connect: Connect,
-): Promise<Pick<KafkaFacts, 'topics' | 'access'>> {
+): Promise<Pick<KafkaFacts, 'topics' | 'access' | 'loaders'>> {
+  const { resource, signal, key } = context;
   const { topics = [], users } = kafkaSpec.safeParse(resource?.['spec']).data ?? {};
-  const leader = facts.pods.ok && groupOf({ facts, pods: facts.pods.value });
-  if (!leader) return {};
-  const member = connect(leader.ip, AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]));
+  const loaders = facts.resource?.origin && {
+    loaders: await answer(() => jobPodsOf({ ...context, key: loaderKey(key) })),
+  };
+  const { place } = (facts.pods.ok && overviewOf(facts, facts.pods.value)) || {};
+  if (!place) return { ...loaders };
+  const broker = connect(
+    (place.broker ?? place).ip,
+    AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]),
+  );
   return {
-    ...(topics.length > 0 && { topics: await answer(() => member.topics(topics)) }),
-    ...(users && { access: await answer(() => member.users.read()) }),
+    ...loaders,
+    ...(topics.length > 0 && { topics: await answer(() => broker.topics(topics)) }),
+    ...(users && { access: await answer(() => broker.users.read()) }),
   };
 }
 
@@ -46,4 +57,4 @@ export const kafkaBy = (connect: Connect): Engine<KafkaSpec, KafkaFacts> => ({
 });
 
 /** Kafka. To learn how it is operated, read runbook.ts and the files of `situations/`. */
-export const engine = { ...kafkaBy(connectKafka), example };
+export const engine = { ...kafkaBy(connectKafka), copying, example };

@@ -7,12 +7,21 @@ import type { Server } from './likeness-data.ts';
 export const listIn = ({ command }: Process, name: string): string[] =>
   new RegExp(`^${name}=(.*)$`, 'm').exec(command[2] ?? '')?.[1]?.split(',') ?? [];
 
+export const isBroker = ({ process }: Pick<Server, 'process'>): boolean =>
+  listIn(process, 'process.roles').includes('broker');
+
+export const isController = ({ process }: Server): boolean =>
+  listIn(process, 'process.roles').includes('controller');
+
 /** Members come to each other in one way each, and a controller that does not know how to come to a voter ends. */
 export function unheard(servers: Server[]): string[] {
   return servers.flatMap(({ process, data }) => {
     const [broker = ''] = listIn(process, 'inter.broker.listener.name');
     const deaf = servers.filter(
-      (other) => !listIn(other.process, 'listeners').some((listener) => listener.startsWith(`${broker}:`)),
+      (other) =>
+        isBroker({ process }) &&
+        isBroker(other) &&
+        !listIn(other.process, 'listeners').some((listener) => listener.startsWith(`${broker}:`)),
     );
     const [controller = ''] = listIn(process, 'controller.listener.names');
     const unknown = (data.metadata?.voters ?? []).filter(({ listeners }) => !listeners.includes(controller));

@@ -3,6 +3,7 @@ import type { Disk } from '../../members/simulate/node.ts';
 import type { Connect, Voter } from './client.ts';
 import { kafkaError } from './errors.ts';
 import {
+  cancelMoves,
   type Data,
   dataOf,
   diskFrom,
@@ -12,10 +13,10 @@ import {
   type Metadata,
   type Server,
 } from './likeness-data.ts';
-import { clientListeners, listIn, unheard } from './likeness-listeners.ts';
+import { clientListeners, isBroker, isController, listIn, unheard } from './likeness-listeners.ts';
+import { saidBy } from './likeness-said.ts';
 import { usersLikeness } from './likeness-users.ts';
-import { nextMoves } from './moving.ts';
-import { isMoving, type KafkaSaid, metadataVersion, nameOf, type Partition, partitionsFact } from './said.ts';
+import { isMoving, type KafkaSaid, nameOf, type Partition } from './said.ts';
 import type { Listener } from './tls.ts';
 import { type TopicsFact, topicsAfter, topicsAmong } from './topics.ts';
 import type { UsersSaid } from './users.ts';
@@ -92,7 +93,12 @@ export function kafkaLikeness(
 
   function createTopics(metadata: Metadata): void {
     if (metadata.partitions.length > 0 || votersUp(metadata.voters).length < metadata.voters.length) return;
-    const copies = metadata.voters.map(({ number }) => number).slice(0, 3);
+    const copies = up()
+      .filter(isBroker)
+      .map(({ data }) => data.number)
+      .sort((a, b) => a - b)
+      .slice(0, 3);
+    if (copies.length === 0) return;
     metadata.least = Math.max(1, copies.length - 1);
     metadata.partitions = topics.map((topic) => ({
       ...{ topic, index: 0, leader: copies[0], copies, wanted: copies, inSync: copies },
@@ -158,6 +164,17 @@ export function kafkaLikeness(
     if (!server?.serves || server.process.hiddenTicks > 0) throw kafkaError('KAFKA_UNREACHABLE', ip);
     return server;
   }
+
+  /** Nobody but a broker takes it, and only while a controller leads. */
+  async function tellBroker(ip: string, change: (metadata: Metadata) => void): Promise<void> {
+    if (!isBroker(at(ip))) throw kafkaError('KAFKA_UNREACHABLE', `${ip} is no broker`);
+    agree(change);
+  }
+
+  const limit = (ip: string, rate: number | undefined) =>
+    tellBroker(ip, (metadata) => {
+      metadata.rate = rate;
+    });
 
   function changeVoters(change: (voters: KnownVoter[]) => KnownVoter[]): void {
     const voters = change(leader?.data.metadata?.voters ?? []);
@@ -248,34 +265,10 @@ export function kafkaLikeness(
     },
     diskOf: diskFrom,
     connect: (ip) => ({
-      async look() {
-        const server = at(ip);
-        const { metadata } = server.data;
-        if (server !== leader || !metadata) return { role: 'follower' };
-        const brokers = up().map(({ data }) => data.number);
-        const controller = ({ number, directory }: Voter) => {
-          return { number, directory, isCurrent: brokers.includes(number) };
-        };
-        const isVoter = ({ data }: Server) => metadata.voters.some(({ number }) => number === data.number);
-        const known = levelOf(server.process);
-        return {
-          role: 'leader',
-          group: {
-            ...{ epoch: 1, rate: null, leastInSync: null },
-            voters: metadata.voters.map(controller),
-            observers: up().flatMap((each) => (isVoter(each) ? [] : controller(each.data))),
-            listeners: Object.fromEntries(
-              metadata.voters.map(({ number, listeners }) => [number, listeners]),
-            ),
-            brokers: brokers.sort((a, b) => a - b),
-            partitions: partitionsFact(metadata.partitions, brokers, () => metadata.least),
-            uneven: nextMoves(metadata.partitions, brokers).length,
-            held: metadata.features < known ? { [metadataVersion]: [metadata.features, known] } : {},
-          },
-        };
-      },
+      look: async () => saidBy(at(ip), at(ip) === leader, up()),
       async addVoter({ number, directory }, listeners) {
-        at(ip);
+        const server = at(ip) && byNumber(number);
+        if (server && !isController(server)) violations.push(`broker ${number} gets a vote`);
         changeVoters((voters) => [...voters, { number, directory, listeners: namesOf(listeners) }]);
       },
       async updateVoter({ number }, listeners) {
@@ -289,31 +282,34 @@ export function kafkaLikeness(
         changeVoters((voters) => voters.filter((each) => each.directory !== directory));
       },
       partitions: async () => structuredClone(at(ip).data.metadata?.partitions ?? []),
-      async move(moves) {
-        at(ip);
+      async move(moves, bytesPerSecond) {
+        await limit(ip, bytesPerSecond);
         agree(({ partitions }) => {
-          for (const { topic, after } of moves) {
+          for (const { topic, before, after } of moves) {
             const partition = partitions.find((each) => each.topic === topic);
             if (!partition) continue;
+            if (up().some((each) => after.includes(each.data.number) && !isBroker(each)))
+              violations.push(`${topic} moves to a controller`);
+            if (!isMoving(partition)) partition.before = before;
             partition.copies = [...after, ...partition.copies.filter((number) => !after.includes(number))];
             partition.wanted = after;
           }
         });
       },
+      cancelMoves: () => tellBroker(ip, cancelMoves),
       topics: async (some) => at(ip) && topicsAmong(asked, some),
       async changeTopics(change) {
         asked = at(ip) && topicsAfter(asked, change);
       },
       users: users.keeperAt(() => at(ip).process),
-      endThrottle: async () => undefined,
-      limit: async () => undefined,
+      endThrottle: () => limit(ip, undefined),
+      limit: (bytesPerSecond) => limit(ip, bytesPerSecond),
       setLeastInSync: async () => undefined,
-      async raiseFeatures() {
-        const server = at(ip);
-        agree((metadata) => {
-          metadata.features = levelOf(server.process);
-        });
-      },
+      forget: async () => undefined,
+      raiseFeatures: () =>
+        tellBroker(ip, (metadata) => {
+          metadata.features = levelOf(at(ip).process);
+        }),
     }),
   };
 }

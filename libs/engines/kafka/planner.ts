@@ -1,5 +1,6 @@
 import { plannerFor } from '../../members/planner.ts';
+import { margin } from './margin.ts';
 import { kafkaRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-export const planner = plannerFor(kafkaRules, 3, plan);
+export const planner = { ...plannerFor(kafkaRules, 4, plan), margin };

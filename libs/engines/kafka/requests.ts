@@ -17,7 +17,7 @@ const appendListeners = (writer: Kafka.Writer, listeners: Listener[]): Kafka.Wri
 /** For an answer to any request. */
 export const timeoutMs = 5000;
 
-export function requestsOf({ createAPI, Writer, ResponseError }: typeof Kafka) {
+export function requestsOf({ createAPI, Writer, ResponseError, produceV9 }: typeof Kafka) {
   /** All of them are answered alike. */
   const parse: Parse = (_, apiKey, version, reader) => {
     reader.readInt32();
@@ -67,6 +67,23 @@ export function requestsOf({ createAPI, Writer, ResponseError }: typeof Kafka) {
       ({ number, directory }: Voter) =>
         Writer.create().appendString(null).appendInt32(number).appendUUID(directory).appendTaggedFields(),
       parse,
+    ),
+    /** Sends a batch as it is, which all copies in sync are to confirm. */
+    produceBatch: createAPI<[topic: string, partition: number, batch: Buffer, limitMs: number], unknown>(
+      0,
+      9,
+      (topic: string, partition: number, batch: Buffer, limitMs: number) =>
+        Writer.create()
+          .appendString(null)
+          .appendInt16(-1)
+          .appendInt32(limitMs)
+          .appendArray([topic], (writer) =>
+            writer
+              .appendString(topic)
+              .appendArray([batch], (inner) => inner.appendInt32(partition).appendBytes(batch)),
+          )
+          .appendTaggedFields(),
+      produceV9.parseResponse,
     ),
     /** What a controller tells the leader of itself when it starts: which features it knows. */
     registerController: createAPI<[number: number, features: Features], void>(

@@ -1,16 +1,43 @@
 import { z } from 'zod';
+import { clusterBackup } from '../../members/backup/spec.ts';
 import { duration } from '../../members/duration.ts';
 import { checkExternalAccess, externalAccess } from '../../members/external-access.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { amountOf } from '../../members/quantity.ts';
 import { password, paused, preset, quantity, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { checkSettings, checkTlsSettings } from './settings.ts';
 import { checkTopics, topics } from './topics.ts';
 import { app, checkUsers, users } from './users.ts';
 
-export const mostMembers = 50;
+const mostBrokers = 50;
+export const mostMembers = mostBrokers + 5;
+
+/** Those of members, where controllers have pods of their own. */
+export const groups = { controller: 'controller', broker: 'broker' } as const;
+
+const controllers = z
+  .object({
+    members: z
+      .number()
+      .int()
+      .min(1)
+      .max(5)
+      .refine((count) => count % 2 === 1, '1, 3 or 5: an even number survives no more losses than one less')
+      .default(3)
+      .describe('How many there are: 1, 3 or 5. All of them vote.'),
+    storage: z
+      .object({
+        size: quantity.default('5Gi').describe('How much each controller has.'),
+        class: z.string().min(1).optional().describe('The storage class; that of the brokers if absent.'),
+      })
+      .default({ size: '5Gi' })
+      .describe('The volume of each controller.'),
+    pod: podSpec().optional().describe('Fields that they have in place of those in spec.pod.'),
+  })
+  .describe(
+    'Controllers with pods of their own. spec.members are brokers alone then. A cluster has them from its beginning, or never.',
+  );
 
 const fields = z.object({
   version: z
@@ -28,15 +55,17 @@ const fields = z.object({
     .number()
     .int()
     .min(1)
-    .max(mostMembers)
+    .max(mostBrokers)
     .default(3)
-    .describe('How many members there are, each of them a broker and a controller. Up to five of them vote.'),
+    .describe(
+      'How many brokers there are. Without spec.controllers each is a controller, too, and up to five of them vote.',
+    ),
+  controllers: controllers.optional(),
   storage: storage.default({ size: '10Gi' }).describe('The volume of each member.'),
   moveRate: quantity
-    .refine((rate) => (amountOf(rate) ?? 0) >= 1, 'must be more than nothing, or partitions never arrive')
     .default('50Mi')
     .describe(
-      'How much a second each member sends and receives at most for partitions that move from one member to another.',
+      'How much a second each member sends and receives at most for partitions that move from one member to another. "0" pauses that.',
     ),
   config: z
     .record(z.string(), z.unknown())
@@ -52,6 +81,7 @@ const fields = z.object({
     .optional()
     .describe(`That of the user "${app}", where there is spec.users. It is in the Secret <name>-app.`),
   users: users.optional(),
+  backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
   paused,

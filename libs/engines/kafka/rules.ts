@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import { memberHost } from '../../members/names.ts';
-import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
+import type { PodSpec } from '../../members/pod-spec.ts';
+import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { majorityOf } from '../../members/serving.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { withoutVoters } from '../../members/told-voters.ts';
 import { beginWith, dataFolder, externalPort, ports, tlsFolder, tlsPorts } from './begin.ts';
-import { type KafkaSpec, kafkaResource, mostMembers } from './resource.ts';
+import { groups, type KafkaSpec, kafkaResource, mostMembers } from './resource.ts';
 import type { KafkaSaid } from './said.ts';
 import { configText } from './settings.ts';
 import { tie } from './tie.ts';
@@ -14,7 +15,7 @@ import { app } from './users.ts';
 import { usersOption, usersPort } from './users-listener.ts';
 import { takenBy } from './users-turn.ts';
 
-/** The numbers of the members that it is to find. Where its own is among them, it begins the cluster with them. */
+/** The numbers of the members that it is to find: controllers. Where its own is among them, it begins the cluster with them. */
 export type Start = number[];
 
 /** What has to be known of Kafka to make its members. */
@@ -23,6 +24,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaSaid, Start> = {
   resource: kafkaResource,
   firstNumber: 1,
   mostMembers,
+  isLoaded: true,
   template,
   process,
   takes: (text, before) => withoutVoters(text) === withoutVoters(before),
@@ -35,11 +37,26 @@ export const kafkaRules: Rules<KafkaSpec, KafkaSaid, Start> = {
 /** That of the user whom the official image runs as, so that he may write to a new volume. */
 const fsGroup = 1000;
 
-function template(spec: KafkaSpec): Template {
-  const { version, image, members, storage, config, externalAccess, password, users, pod, paused } = spec;
+const podOf = (asked: PodSpec = {}): PodSpec => ({
+  ...asked,
+  securityContext: { fsGroup, ...asked.securityContext },
+});
+
+function groupsOf({ controllers, members, storage, pod }: KafkaSpec): Groups | undefined {
+  if (!controllers) return undefined;
+  const { claim } = claimFor({ ...storage, ...controllers.storage });
   return {
-    ...{ members, version, paused, ports },
-    pod: { ...pod, securityContext: { fsGroup, ...pod?.securityContext } },
+    wanted: [...Array(controllers.members).fill(groups.controller), ...Array(members).fill(groups.broker)],
+    own: { [groups.controller]: { pod: podOf({ ...pod, ...controllers.pod }), claim }, [groups.broker]: {} },
+    forClients: groups.broker,
+  };
+}
+
+function template(spec: KafkaSpec): Template {
+  const { version, image, members, storage, config, externalAccess, password, users, backup, paused } = spec;
+  return {
+    ...{ version, paused, ports, backup, pod: podOf(spec.pod) },
+    ...{ members: members + (spec.controllers?.members ?? 0), groups: groupsOf(spec) },
     imageOf: (tag) => `${image}:${tag}`,
     ...claimFor(storage),
     config: { path: 'spec.config', text: configText(config, members) },
@@ -58,11 +75,14 @@ const idOf = (name: string): string =>
 
 function process({ cluster, number, start, template }: NewMember<KafkaSpec, Start>): MemberProcess {
   const { namespace, name } = cluster;
-  const { tls } = template;
-  const { client: port, controller: controllerPort } = portsOf(tls);
+  const { tls, group } = template;
+  const { client: clientPort, controller: controllerPort } = portsOf(tls);
+  const port = group === groups.controller ? controllerPort : clientPort;
   const controller = (each: number) => `${memberHost(cluster, each)}:${controllerPort}`;
   const founder = (each: number) => `${each}@${controller(each)}:${idOf(`${namespace}/${name}/${each}`)}`;
-  const peers = [...new Set([...start, number])].map(controller);
+  const known = new Set(group === groups.broker ? start : [...start, number]);
+  // One without a vote looks for a new leader among these alone, and others may have taken all their places by then.
+  const peers = [...[...known].map(controller), `${name}.${namespace}.svc:${controllerPort}`];
   const founders = start.includes(number) ? start.map(founder) : [];
   return {
     command: [

@@ -1,10 +1,20 @@
 import { planBy } from '../../members/plan.ts';
-import { badName, dataFound, notBegunWith, paused, predecessorLeft } from '../../members/situations/birth.ts';
+import { majorityOf, servesIn } from '../../members/serving.ts';
+import {
+  badName,
+  dataFound,
+  notBegunWith,
+  originDamaged,
+  paused,
+  predecessorLeft,
+} from '../../members/situations/birth.ts';
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
 import { configTaken } from '../../members/situations/config.ts';
+import { groupsChanged } from '../../members/situations/groups.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { waiting } from '../../members/situations/order.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
+import { replacing } from '../../members/situations/replacing.ts';
 import { announced } from '../../members/situations/tls.ts';
 import {
   claimMissing,
@@ -14,17 +24,19 @@ import {
   specCorrected,
   versionCorrected,
 } from '../../members/situations/unstarted.ts';
-import { forming, versionProven } from '../../members/situations/voting.ts';
-import { withStanding } from '../../members/standing.ts';
-import { statusOf } from '../../members/status.ts';
+import { formingWith, versionProven } from '../../members/situations/voting.ts';
+import { type Least, withStanding } from '../../members/standing.ts';
+import { type Health, statusOf } from '../../members/status.ts';
 import { toldWhoVotes } from '../../members/told-voters.ts';
 import type { Situation } from '../../members/world.ts';
-import { groupOf, isReadable, type World } from './group.ts';
-import type { KafkaSpec } from './resource.ts';
+import { foundersOf, isReadable, overviewOf, type World } from './overview.ts';
+import { groups, type KafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import type { KafkaSaid } from './said.ts';
+import { loaderLeft, loading } from './situations/loading.ts';
 import { correcting, majorityLost, partitionsLost, returning } from './situations/losses.ts';
 import {
+  brokersGone,
   electing,
   growing,
   leaving,
@@ -34,7 +46,14 @@ import {
   voteTaken,
   voting,
 } from './situations/members.ts';
-import { rateChanged, restoringCopies, spreading, throttleEnded } from './situations/moving.ts';
+import {
+  movesCancelled,
+  movesPaused,
+  rateChanged,
+  restoringCopies,
+  spreading,
+  throttleEnded,
+} from './situations/moving.ts';
 import {
   copiesBehind,
   featuresNoted,
@@ -54,17 +73,18 @@ import { withUsers } from './users-turn.ts';
 
 /** How a cluster of Kafka is operated. */
 
-/** As many as vote begin together. The others join. */
+/** As many as vote begin together, and the others join. Brokers that are no controllers begin with them, and so do all that share a backup. */
 const notBegun = notBegunWith<World>(
-  ({ template }) => votersFor(template.members),
+  ({ template: { members }, spec, resource }) =>
+    spec.controllers || resource.origin ? members : votersFor(members),
   ({ template: { tls } }) => (tls?.members ? { tls: tls.members.files } : {}),
 );
 
 /** No drain of nodes takes a member away while a partition needs all that are in sync. */
-function leastReady({ group, template }: World): number | undefined {
-  if (!group) return undefined;
-  const spare = Object.keys(group.partitions.needed).length > 0 ? 0 : 1;
-  return Math.max(0, template.members - spare);
+function leastReady({ overview, spec: { members, controllers } }: World): Least | undefined {
+  if (!overview) return undefined;
+  const brokers = members - (Object.keys(overview.partitions.needed).length > 0 ? 0 : 1);
+  return controllers ? { [groups.controller]: controllers.members - 1, [groups.broker]: brokers } : brokers;
 }
 
 const standing = (situations: Situation<World>[]): Situation<World>[] =>
@@ -77,8 +97,10 @@ const standing = (situations: Situation<World>[]): Situation<World>[] =>
   }));
 
 const runbook: Situation<World>[] = [
-  ...[paused, badName, predecessorLeft, dataFound, notesDamaged, notesLost, notesOutdated()],
+  ...[paused, badName, predecessorLeft, dataFound, replacing, notesDamaged, notesLost, notesOutdated()],
   ...[
+    originDamaged,
+    groupsChanged('spec.controllers'),
     certificateFirst,
     memberStrange,
     notBegun,
@@ -89,7 +111,9 @@ const runbook: Situation<World>[] = [
     diskGone,
     claimMissing,
     podFinished,
-    forming,
+    loaderLeft,
+    loading,
+    formingWith(foundersOf),
   ],
   ...standing([
     returning,
@@ -100,8 +124,9 @@ const runbook: Situation<World>[] = [
     waiting,
   ]),
   // What takes hours, such as moving copies, keeps no user in or out.
-  ...standing([versionProven, electing, votersNoted, passwordSet, usersChanged, rightsChanged]),
-  ...standing([voterGone, growing, voting, rateChanged, throttleEnded, restoringCopies, partitionsLost]),
+  ...standing([versionProven, brokersGone, electing, votersNoted, passwordSet, usersChanged, rightsChanged]),
+  ...standing([voterGone, growing, voting, movesCancelled, rateChanged, throttleEnded]),
+  ...standing([restoringCopies, partitionsLost]),
   ...standing([
     leaving,
     voteTaken,
@@ -113,7 +138,8 @@ const runbook: Situation<World>[] = [
     spreading,
     featuresNoted,
   ]),
-  ...standing([featuresRaised, topicsChanged, versionRefused, copiesBehind, usersUnread, announced, well]),
+  ...standing([featuresRaised, topicsChanged, versionRefused, copiesBehind, usersUnread]),
+  ...standing([announced, movesPaused, well]),
 ];
 
 /** Decides what to do for a cluster of Kafka. Pure. */
@@ -121,13 +147,23 @@ export const plan = planBy<KafkaSpec, KafkaSaid, World>({
   rules: kafkaRules,
   see: (world) => ({
     ...toldWhoVotes(withUsers(withTls(world))),
-    group: groupOf(world),
+    overview: overviewOf(world.facts, world.pods),
     askedVersion: world.wantedVersion,
     wantedVersion: isReadable(world) ? world.wantedVersion : world.template.version,
   }),
   runbook,
   causes: ({ spec, facts }) => topicCauses(spec.topics ?? [], facts.topics),
-  status: (world, reason, decided) => statusOf(world, reason, decided, isMoving(world)),
+  status: (world, reason, decided) => statusOf(world, reason, decided, healthOf(world)),
 });
 
-const isMoving = ({ group }: World) => ({ isMoving: (group?.partitions.moving ?? 0) > 0 });
+/** It serves once a service leads clients there, while most of the controllers and most of the brokers do. */
+function healthOf(world: World): Partial<Health> {
+  const { overview, notes, pods, spec } = world;
+  const hasMost = (wanted: number, group: string | undefined) =>
+    pods.filter((pod) => pod.group === group && servesIn(world, pod)).length >= majorityOf(wanted);
+  const { members, controllers } = spec;
+  const serves = controllers
+    ? hasMost(controllers.members, groups.controller) && hasMost(members, groups.broker)
+    : hasMost(members, undefined);
+  return { serves: serves && notes?.formed === true, isMoving: (overview?.partitions.moving ?? 0) > 0 };
+}

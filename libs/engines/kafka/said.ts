@@ -1,4 +1,5 @@
 import type { Answer } from '../../engine/contract.ts';
+import type { BackupPodFact } from '../../members/backup/facts.ts';
 import type { Facts } from '../../members/facts/facts.ts';
 import type { TopicsFact } from './topics.ts';
 import type { UsersSaid } from './users.ts';
@@ -12,23 +13,33 @@ export interface KafkaFacts extends Facts<KafkaSaid> {
   topics?: Answer<TopicsFact>;
   /** Where the spec has users. */
   access?: Answer<UsersSaid>;
+  /** The pods that bring a backup into it, where it begins with one. */
+  loaders?: Answer<BackupPodFact[]>;
 }
 
 export interface MemberFact {
-  /** Of the controllers, by its own word. */
-  role: 'leader' | 'follower';
-  /** What all members are together, which the leader alone tells. */
-  group?: GroupFact;
+  /** Of the controllers, by its own word; `broker` if it is none. */
+  role: 'leader' | 'follower' | 'broker';
+  /** The leader alone tells it. */
+  quorum?: QuorumFact;
+  /** The leader tells it if it is a broker, too. Else each broker does. */
+  ofBrokers?: BrokersFact;
 }
 
-export interface GroupFact {
+/** What all members are together. */
+export type OverviewFact = QuorumFact & BrokersFact;
+
+export interface QuorumFact {
   /** Of two that say they lead, the one with the higher epoch does. */
   epoch: number;
-  /** The controllers that vote, and those that follow without a vote. */
+  /** The controllers that vote, and those that follow without a vote. Brokers are among these. */
   voters: ControllerFact[];
   observers: ControllerFact[];
   /** By which of its listeners all know each controller that votes, by the number of its member. */
   listeners: Record<string, string[]>;
+}
+
+export interface BrokersFact {
   /** The numbers of the members whose brokers take part. */
   brokers: number[];
   /** In which zone each of them is, where they know. */
@@ -75,7 +86,7 @@ export const metadataVersion = 'metadata.version';
  * first controller that led lost that role before the others had what it wrote, and led again while the log was still empty
  * (KAFKA-20839).
  */
-export const lacksMetadataVersion = ({ held }: GroupFact): boolean => (held[metadataVersion]?.[0] ?? 2) < 2;
+export const lacksMetadataVersion = ({ held }: BrokersFact): boolean => (held[metadataVersion]?.[0] ?? 2) < 2;
 
 /** Of those that have a leader, but for `leaderless`. */
 export interface PartitionsFact {
@@ -85,6 +96,8 @@ export interface PartitionsFact {
   needed: Record<string, number>;
   /** Of so many partitions this member alone has all messages; absent where there are none. */
   sole?: Record<string, number>;
+  /** Of so many partitions this member has a copy that is not in sync; absent where there are none. */
+  behind?: Record<string, number>;
   /** How many are on their way to members that are there. */
   moving: number;
   /** The most copies that a partition has. */
@@ -126,6 +139,7 @@ export function partitionsFact(
   const copies: Record<string, number> = {};
   const needed: Record<string, number> = {};
   const sole: Record<string, number> = {};
+  const behind: Record<string, number> = {};
   const count = (counts: Record<string, number>, number: number) => {
     counts[number] = (counts[number] ?? 0) + 1;
   };
@@ -135,6 +149,7 @@ export function partitionsFact(
     const { inSync } = partition;
     if (inSync.length === 1) count(sole, inSync[0] ?? 0);
     if (inSync.length >= partition.copies.length) continue;
+    for (const number of partition.copies) if (!inSync.includes(number)) count(behind, number);
     const least = Math.min(leastOf(partition.topic), partition.copies.length - 1);
     if (inSync.length <= least) for (const number of inSync) count(needed, number);
   }
@@ -145,14 +160,19 @@ export function partitionsFact(
   return {
     ...{ copies, needed, moving: led.filter(isOnItsWay).length },
     ...(Object.keys(sole).length > 0 && { sole }),
+    ...(Object.keys(behind).length > 0 && { behind }),
     mostCopies: Math.max(0, ...led.map(({ wanted }) => wanted.length)),
     leaderless: leaderless.length,
     ...(firstLeaderless !== undefined && { firstLeaderless }),
   };
 }
 
+/** Whether this member has what the leader has, and so can tell of partitions. */
+export const isCurrent = ({ voters, observers }: QuorumFact, number: number): boolean =>
+  [...voters, ...observers].some((each) => each.number === number && each.isCurrent);
+
 /** Why the member of this number cannot be away for a moment, if so. */
-export function whyNeeded({ partitions, voters }: GroupFact, number: number): string | undefined {
+export function whyNeeded({ partitions, voters }: OverviewFact, number: number): string | undefined {
   const needing = partitions.needed[number];
   if (needing !== undefined)
     return `${needing} partitions would have fewer copies in sync than they need for writes`;

@@ -36,7 +36,7 @@ export function checkTlsSettings(
 const least = 'min.insync.replicas';
 
 /** Each partition has three copies where there are as many members, and takes writes while all but one are in sync. */
-function copiesFor(members: number): Settings {
+export function copiesFor(members: number): Settings {
   const copies = Math.min(3, members);
   const inSync = Math.max(1, copies - 1);
   return {

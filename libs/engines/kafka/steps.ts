@@ -6,18 +6,14 @@ import { takeConfig } from '../../members/steps/config.ts';
 import { sharedSteps } from '../../members/steps/table.ts';
 import type { Connect, KafkaMember, Voter } from './client.ts';
 import { nextMoves } from './moving.ts';
+import type { Place } from './overview.ts';
 import { kafkaRules } from './rules.ts';
-import { type GroupFact, whyNeeded } from './said.ts';
+import { isCurrent, type OverviewFact, whyNeeded } from './said.ts';
 import type { Listener } from './tls.ts';
 import type { TopicsChange } from './topics.ts';
 import { app, type RightsChange } from './users.ts';
 
 /** Steps that all members take part in. Each asks the leader again before it changes anything. */
-
-/** Where the leader is spoken to. */
-export interface Place {
-  ip: string;
-}
 
 export interface ChangeVoter extends Place {
   voter: Voter;
@@ -68,13 +64,23 @@ export function kafkaSteps(
   passwordsOf: (ip: string) => Passwords | undefined,
 ): Record<string, StepAction> {
   async function asLeader(
-    { ip }: Place,
+    place: Place,
     { signal }: Pick<ActContext, 'signal'>,
-    run: (leader: KafkaMember, group: GroupFact) => Promise<StepOutcome>,
+    run: (
+      members: { leader: KafkaMember; broker: KafkaMember },
+      overview: OverviewFact,
+    ) => Promise<StepOutcome>,
   ): Promise<StepOutcome> {
-    const leader = connect(ip, AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]));
-    const { group } = await leader.look();
-    return group ? run(leader, group) : moved('another controller leads by now');
+    const patience = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
+    const leader = connect(place.ip, patience);
+    const broker = place.broker ? connect(place.broker.ip, patience) : leader;
+    const said = await leader.look();
+    const { quorum } = said;
+    if (!quorum) return moved('another controller leads by now');
+    const { ofBrokers } = place.broker ? await broker.look() : said;
+    if (!ofBrokers || (place.broker && !isCurrent(quorum, place.broker.number)))
+      return moved('the broker cannot tell of partitions any more');
+    return run({ leader, broker }, { ...quorum, ...ofBrokers });
   }
 
   const ofSpared =
@@ -83,8 +89,8 @@ export function kafkaSteps(
       const run = () => action?.(args, context) ?? Promise.resolve(moved('there is no such step'));
       if (!spared) return run();
       const { number, forGood } = spared;
-      return asLeader(spared, context, async (leader, group) => {
-        const why = forGood ? await whyKept(leader, group, number) : whyNeeded(group, number);
+      return asLeader(spared, context, async ({ broker }, overview) => {
+        const why = forGood ? await whyKept(broker, overview, number) : whyNeeded(overview, number);
         return why === undefined ? run() : moved(why);
       });
     };
@@ -98,54 +104,61 @@ export function kafkaSteps(
     ),
 
     addVoter: ({ voter, listeners, ...place }: ChangeVoter, context) =>
-      asLeader(place, context, async (leader, { voters }) => {
+      asLeader(place, context, async ({ leader }, { voters }) => {
         if (voters.some(({ number }) => number === voter.number)) return nothing('it votes already');
         await leader.addVoter(voter, listeners);
         return done;
       }),
 
     updateVoter: ({ voter, listeners, ...place }: ChangeVoter, context) =>
-      asLeader(place, context, async (leader, { epoch }) => {
+      asLeader(place, context, async ({ leader }, { epoch }) => {
         await leader.updateVoter(voter, listeners, epoch);
         return done;
       }),
 
     removeVoter: ({ voter, ...place }: ChangeVoter, context) =>
-      asLeader(place, context, async (leader, { voters }) => {
+      asLeader(place, context, async ({ leader }, { voters }) => {
         if (!voters.some(({ directory }) => directory === voter.directory)) return nothing('it has no vote');
         await leader.removeVoter(voter);
         return done;
       }),
 
     movePartitions: ({ members, bytesPerSecond, ...place }: MovePartitions, context) =>
-      asLeader(place, context, async (leader, { zones }) => {
-        const moves = nextMoves(await leader.partitions(), members, zones);
+      asLeader(place, context, async ({ broker }, { zones }) => {
+        const moves = nextMoves(await broker.partitions(), members, zones);
         if (moves.length === 0) return nothing('all are where they are to be');
-        await leader.move(moves, bytesPerSecond);
+        await broker.move(moves, bytesPerSecond);
         return { outcome: 'done', detail: `${moves.length} partitions` };
       }),
 
+    cancelMoves: (place: Place, context) =>
+      asLeader(place, context, async ({ broker }, { partitions }) => {
+        if (partitions.moving === 0) return nothing('nothing moves any more');
+        await broker.cancelMoves();
+        return done;
+      }),
+
     limit: ({ bytesPerSecond, ...place }: Limit, context) =>
-      asLeader(place, context, async (leader, { rate }) => {
+      asLeader(place, context, async ({ broker }, { rate }) => {
         if (rate === null) return moved('nothing moves any more');
-        await leader.limit(bytesPerSecond);
+        await broker.limit(bytesPerSecond);
         return done;
       }),
 
     setLeastInSync: ({ copies, ...place }: SetLeastInSync, context) =>
-      asLeader(place, context, async (leader) => {
-        await leader.setLeastInSync(copies);
+      asLeader(place, context, async ({ broker }) => {
+        await broker.setLeastInSync(copies);
         return done;
       }),
 
-    changeTopics: ({ ip, ...change }: ChangeTopics, context) =>
-      asLeader({ ip }, context, async (leader) => {
-        await leader.changeTopics(change);
+    changeTopics: ({ created, grown, configs, ...place }: ChangeTopics, context) =>
+      asLeader(place, context, async ({ broker }) => {
+        await broker.changeTopics({ created, grown, configs });
         return done;
       }),
 
     setPassword: ({ version, ...place }: SetPassword, context) =>
-      asLeader(place, context, async ({ users }) => {
+      asLeader(place, context, async ({ broker: { users } }) => {
         const password = passwordsOf(place.ip)?.password;
         if (password === undefined) return moved('the password is not known yet');
         await users.keepUser(app, password, version);
@@ -153,36 +166,37 @@ export function kafkaSteps(
       }),
 
     changeAccess: (args: Place & AccessChange, context) =>
-      asLeader(args, context, ({ users }) =>
+      asLeader(args, context, ({ broker: { users } }) =>
         changeAccess(users, args, passwordsOf(args.ip)?.members ?? '', context),
       ),
 
-    changeRights: ({ ip, ...change }: ChangeRights, context) =>
-      asLeader({ ip }, context, async ({ users }) => {
-        await users.changeRights(change);
+    changeRights: ({ given, taken, ...place }: ChangeRights, context) =>
+      asLeader(place, context, async ({ broker: { users } }) => {
+        await users.changeRights({ given, taken });
         return done;
       }),
 
     endThrottle: (place: Place, context) =>
-      asLeader(place, context, async (leader) => {
-        await leader.endThrottle();
+      asLeader(place, context, async ({ broker }) => {
+        await broker.endThrottle();
         return done;
       }),
 
     raiseFeatures: ({ gone, ...place }: RaiseFeatures, context) =>
-      asLeader(place, context, async (leader) => {
-        await leader.raiseFeatures(gone);
+      asLeader(place, context, async ({ leader, broker }) => {
+        await leader.forget(gone);
+        await broker.raiseFeatures(gone);
         return done;
       }),
   };
 }
 
 async function whyKept(
-  leader: KafkaMember,
-  { voters }: GroupFact,
+  broker: KafkaMember,
+  { voters }: OverviewFact,
   number: number,
 ): Promise<string | undefined> {
   if (voters.some((voter) => voter.number === number)) return 'it votes';
-  const has = (await leader.partitions()).filter(({ copies }) => copies.includes(number));
+  const has = (await broker.partitions()).filter(({ copies }) => copies.includes(number));
   return has.length > 0 ? `it has copies of ${has.length} partitions` : undefined;
 }

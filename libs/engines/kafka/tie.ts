@@ -1,17 +1,17 @@
 import type { Tie } from '../../engine/contract.ts';
-import type { KafkaSaid } from './said.ts';
+import { isCurrent, type KafkaSaid } from './said.ts';
 
-/** The leader of the controllers alone tells of the others: how far each is, and in which zone. */
+/** The leader of the controllers tells how far each member is with what they agree on, and a broker how far it is with its partitions. */
 export function tie(_said: KafkaSaid, name: string, all: Record<string, KafkaSaid>): Tie {
-  const leaders = Object.entries(all).flatMap(([leader, said]) =>
-    said.ok && said.value.group ? [{ leader, ...said.value.group }] : [],
-  );
-  const [newest] = leaders.sort((one, other) => other.epoch - one.epoch);
-  if (!newest) return {};
-  const { leader, voters, observers, zones } = newest;
+  const members = Object.entries(all)
+    .flatMap(([member, said]) => (said.ok ? [{ member, ...said.value }] : []))
+    .sort((one, other) => (other.quorum?.epoch ?? -1) - (one.quorum?.epoch ?? -1));
+  const [leader] = members;
+  if (!leader?.quorum) return {};
+  const { zones, partitions } = members.find(({ ofBrokers }) => ofBrokers)?.ofBrokers ?? {};
   const number = Number(name.slice(name.lastIndexOf('-') + 1));
   const group = zones?.[number];
-  const own = [...voters, ...observers].find((each) => each.number === number);
-  if (name === leader || !own) return { group };
-  return { group, follows: leader, lag: own.isCurrent ? 'in step' : 'behind' };
+  if (name === leader.member) return { group };
+  const isInStep = isCurrent(leader.quorum, number) && partitions?.behind?.[number] === undefined;
+  return { group, follows: leader.member, lag: isInStep ? 'in step' : 'behind' };
 }

@@ -4,7 +4,7 @@ import type { MemberTls } from '../../members/tls.ts';
 import { modeOf, modesOf, onlyTls, withTlsMode } from '../../members/tls-modes.ts';
 import type { World } from '../../members/world.ts';
 import { externalPort, ports, tlsFolder, tlsPair, tlsPorts } from './begin.ts';
-import type { KafkaSpec } from './resource.ts';
+import { groups, type KafkaSpec } from './resource.ts';
 import type { KafkaSaid } from './said.ts';
 import { listenerForUsers, noListener, type Taken } from './users-listener.ts';
 
@@ -60,25 +60,31 @@ export const listenerFor = (isTls: boolean): string => controllerName(isTls ? se
 
 /** What the configuration of a member says of all this. In the script that writes it, `$host` is where it is. */
 export function listeningWith(
-  { tls, external, externalAddress }: Template,
+  { tls, external, externalAddress, group }: Template,
   taken: Taken | undefined,
 ): string[] {
   const ways = waysOf(tls);
   const more = taken && tls?.members ? listenerForUsers(tls.members, taken) : noListener;
-  const at = (host: string, address = `${host}:${externalPort}`) => [
-    ...ways.flatMap(({ ending, ports: { client, controller } }) => [
-      `CLIENT${ending}://${host}:${client}`,
-      `CONTROLLER${ending}://${host}:${controller}`,
-    ]),
-    // Nobody comes from outside without a password. They can begin at a member that does not know its address there yet.
-    ...(external && more !== noListener ? [`EXTERNAL://${address}`] : []),
-  ];
+  const at = (host: string, address = `${host}:${externalPort}`) => {
+    const ofBroker = [
+      ...ways.map(({ ending, ports: { client } }) => `CLIENT${ending}://${host}:${client}`),
+      // Nobody comes from outside without a password. They can begin at a member that does not know its address there yet.
+      ...(external && more !== noListener ? [`EXTERNAL://${address}`] : []),
+      ...more.at(host),
+    ];
+    const ofController = listenersOf(tls, host).map(({ name, port }) => `${name}://${host}:${port}`);
+    return [
+      ...(group === groups.controller ? [] : ofBroker),
+      ...(group === groups.broker ? [] : ofController),
+    ];
+  };
   const protocols = [plain, secure].flatMap(({ ending }) =>
     ['CLIENT', 'CONTROLLER'].map((name) => `${name}${ending}:${ending ? 'SSL' : 'PLAINTEXT'}`),
   );
   return [
-    `listeners=${[...at('0.0.0.0'), ...more.at('0.0.0.0')]}`,
-    `advertised.listeners=${[...at('$host', externalAddress), ...more.at('$host')]}`,
+    `process.roles=${group ?? 'broker,controller'}`,
+    `listeners=${at('0.0.0.0')}`,
+    `advertised.listeners=${at('$host', externalAddress)}`,
     `listener.security.protocol.map=${[...protocols, ...more.protocols, 'EXTERNAL:SASL_SSL']}`,
     `controller.listener.names=${ways.map(controllerName)}`,
     `inter.broker.listener.name=CLIENT${ways[0].ending}`,

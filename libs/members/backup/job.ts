@@ -88,6 +88,11 @@ export const readJob = takeJob.pick({ engine: true, hosts: true, tls: true });
 
 export type ReadJob = z.infer<typeof readJob>;
 
+/** Of a pod that brings a backup into a new cluster whose members serve. */
+export const fillJob = backupSource.extend(readJob.shape);
+
+export type FillJob = z.infer<typeof fillJob>;
+
 /** Of a pod that keeps what is written to a cluster, for as long as that lives. */
 export const logJob = takeJob
   .pick({ to: true, isEncrypted: true, engine: true, cluster: true, tls: true })

@@ -5,6 +5,7 @@ import type { BroughtProgram } from './facts.ts';
 import {
   type BackupSource,
   type FetchJob,
+  type FillJob,
   folders,
   jobVariable,
   type LoadJob,
@@ -27,8 +28,8 @@ export interface JobPod {
   metadata: ObjectMeta;
   image: string;
   /** What is done, see services/backup. */
-  command: 'take' | 'verify' | 'reach' | 'load' | 'read' | 'log';
-  job: TakeJob | VerifyJob | LoadJob | ReadJob | LogJob;
+  command: 'take' | 'verify' | 'reach' | 'load' | 'fill' | 'read' | 'log';
+  job: TakeJob | VerifyJob | LoadJob | FillJob | ReadJob | LogJob;
   place: BackupPlace;
   /** Empty where it has no resource. */
   clusterName: string;

@@ -107,6 +107,8 @@ export interface OwnedFact {
   deleting: boolean;
   /** It has all the labels that Quorate has given it, as they were. */
   labelled: boolean;
+  /** That of its member, where members are in groups. */
+  group?: string;
 }
 
 export interface PodFact extends OwnedFact {

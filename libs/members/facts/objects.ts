@@ -1,5 +1,5 @@
 import { acceptLossAnnotation } from '../../engine/blocked.ts';
-import type { KubeCondition, KubeObject } from '../../kube/object.ts';
+import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
 import { lastAnnotations, parseOutcome } from '../backup/last.ts';
 import { originAnnotation, parseOrigin, replacementAnnotation } from '../backup/origin.ts';
 import { issuerAnnotation, parseIssuer } from '../issuer.ts';
@@ -47,15 +47,25 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
 }
 
 export function ownedFact(rules: Rules, object: KubeObject): OwnedFact {
-  const { name, namespace = '', uid = '', labels = {}, deletionTimestamp } = object.metadata;
+  const {
+    name,
+    namespace = '',
+    uid = '',
+    labels: found = {},
+    annotations,
+    deletionTimestamp,
+  } = object.metadata;
   const owner = ownerOf(rules, object);
-  const wanted = owner ? ownLabels(rules, { namespace, name: owner.name }, name) : {};
+  // Labels are what people change by hand.
+  const group = annotations?.[labels.group] ?? found[labels.group];
+  const wanted = owner ? ownLabels(rules, { namespace, name: owner.name }, name, group) : {};
   return {
     name,
     uid,
     ownerUid: owner?.uid ?? null,
     deleting: deletionTimestamp !== undefined,
-    labelled: Object.entries(wanted).every(([label, value]) => labels[label] === value),
+    labelled: Object.entries(wanted).every(([label, value]) => found[label] === value),
+    ...(group !== undefined && { group }),
   };
 }
 

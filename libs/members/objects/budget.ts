@@ -4,16 +4,18 @@ import type { Cluster } from '../names.ts';
 import type { Rules } from '../rules.ts';
 import { metadata, selector } from './owned.ts';
 
-/**
- * The PodDisruptionBudget of a cluster: what `kubectl drain` waits for. There is one for the whole cluster, also where it
- * has groups: with one for each, a drain would take a member of every group at once.
- */
-export function disruptionBudget(rules: Rules, cluster: Cluster, minAvailable: number): KubeObject {
+/** The PodDisruptionBudget of a cluster, or of one group of its members: what `kubectl drain` waits for. */
+export function disruptionBudget(
+  rules: Rules,
+  cluster: Cluster,
+  minAvailable: number,
+  group?: string,
+): KubeObject {
   return {
     apiVersion: 'policy/v1',
     kind: 'PodDisruptionBudget',
-    metadata: metadata(rules, cluster, cluster.name),
-    spec: { minAvailable, selector: { matchLabels: selector(rules, cluster) } },
+    metadata: metadata(rules, cluster, group === undefined ? cluster.name : `${cluster.name}-${group}`),
+    spec: { minAvailable, selector: { matchLabels: selector(rules, cluster, group) } },
   };
 }
 

@@ -4,7 +4,7 @@ import { type Cluster, memberName } from '../names.ts';
 import { formatNotes, type Notes, notesAnnotation, parseNotes } from '../notes.ts';
 import type { Rules, Template } from '../rules.ts';
 import { claimMadeFor, madeForAnnotation } from './made-with.ts';
-import { metadata, ownerReference } from './owned.ts';
+import { groupMark, metadata, ownerReference } from './owned.ts';
 
 /** On a claim: how long it stays when its cluster is deleted, as the spec says it. */
 const keepAnnotation = 'quorate.io/keep-after-delete';
@@ -23,7 +23,8 @@ export function memberClaim(
   notes?: Notes,
 ): KubeObject | undefined {
   if (template.claim === undefined) return undefined;
-  const { ownerReferences: _none, ...own } = metadata(rules, cluster, memberName(cluster.name, number));
+  const name = memberName(cluster.name, number);
+  const { ownerReferences: _none, ...own } = metadata(rules, cluster, name, template.group);
   const outliving = outlivingAnnotations(rules, cluster, template, notes);
   const annotations = Object.entries(outliving).filter(([, value]) => value !== null);
   return {
@@ -32,6 +33,7 @@ export function memberClaim(
     metadata: {
       ...own,
       annotations: {
+        ...groupMark(template.group),
         [madeForAnnotation]: claimMadeFor(template) ?? '',
         ...(Object.fromEntries(annotations) as Record<string, string>),
       },

@@ -4,19 +4,29 @@ import type { Rules } from '../rules.ts';
 
 /** By what the objects of a cluster are found: the labels that they all have, and whom they belong to. */
 
-/** Selects the pods of all members, and nothing else. */
-export const selector = (rules: Rules, cluster: ClusterName): Record<string, string> => ({
+/** Names a group of members, as a label or an annotation. */
+export const groupMark = (group: string | undefined): Record<string, string> =>
+  group === undefined ? {} : { [labels.group]: group };
+
+/** Selects the pods of all members, or of all in this group, and nothing else. */
+export const selector = (rules: Rules, cluster: ClusterName, group?: string): Record<string, string> => ({
   [labels.engine]: rules.name,
   [labels.cluster]: cluster.name,
+  ...groupMark(group),
 });
 
-/** The labels of the cluster's object of this name; one that is named after a member says which. */
-export function ownLabels(rules: Rules, cluster: ClusterName, name: string): Record<string, string> {
+/** The labels of the cluster's object of this name; one that is named after a member says which, and its group. */
+export function ownLabels(
+  rules: Rules,
+  cluster: ClusterName,
+  name: string,
+  group?: string,
+): Record<string, string> {
   const number = memberNumber(cluster.name, name);
   return {
     ...rules.labels?.(cluster, number === undefined ? undefined : name),
     [labels.managedBy]: labels.managedByValue,
-    ...selector(rules, cluster),
+    ...selector(rules, cluster, group),
     ...(number !== undefined && { [labels.member]: String(number) }),
   };
 }
@@ -29,8 +39,8 @@ export function ownerReference(rules: Rules, cluster: Cluster): OwnerReference {
   };
 }
 
-export const metadata = (rules: Rules, cluster: Cluster, name: string) => ({
-  ...{ name, namespace: cluster.namespace, labels: ownLabels(rules, cluster, name) },
+export const metadata = (rules: Rules, cluster: Cluster, name: string, group?: string) => ({
+  ...{ name, namespace: cluster.namespace, labels: ownLabels(rules, cluster, name, group) },
   ownerReferences: [ownerReference(rules, cluster)],
 });
 

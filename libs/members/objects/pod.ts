@@ -7,7 +7,7 @@ import { type Cluster, memberName } from '../names.ts';
 import type { MemberProcess, Rules, Template } from '../rules.ts';
 import { tlsAnnotation } from '../tls.ts';
 import { formatMadeWith, madeForAnnotation, madeWithAnnotation, podMadeFor } from './made-with.ts';
-import { metadata, selector } from './owned.ts';
+import { groupMark, metadata, selector } from './owned.ts';
 
 /** On a pod: the version it was made for, or was last changed to. */
 export const versionAnnotation = 'quorate.io/version';
@@ -83,7 +83,7 @@ export function memberPod<Spec, Start>(
 ): KubeObject {
   const { pod, version } = template;
   const name = memberName(cluster.name, number);
-  const meta = metadata(rules, cluster, name);
+  const meta = metadata(rules, cluster, name, template.group);
   const image = template.imageOf(version);
   const restoreAskedAtMs = beginning?.origin.askedAtMs;
   const process = rules.process({ cluster, spec, template, number, name, start, restoreAskedAtMs });
@@ -109,6 +109,7 @@ export function memberPod<Spec, Start>(
       labels: { ...pod.labels, ...meta.labels },
       annotations: {
         ...pod.annotations,
+        ...groupMark(template.group),
         [versionAnnotation]: version,
         [imageAnnotation]: image,
         ...(config && { [configAnnotation]: config.text }),

@@ -71,7 +71,7 @@ export function clientService(
     kind: 'Service',
     metadata: metadata(rules, cluster, clientServiceName(cluster.name)),
     spec: {
-      ...(formed && { selector: selector(rules, cluster) }),
+      ...(formed && { selector: selector(rules, cluster, template.groups?.forClients) }),
       ...(template.leadsToUnready && { publishNotReadyAddresses: true }),
       ports: portsOf(clientPorts(template)),
     },
@@ -108,7 +108,7 @@ const namesAnnotation = 'quorate.io/annotations';
 export function externalService(
   rules: Rules,
   cluster: Cluster,
-  { external, externalAddress }: Template,
+  { external, externalAddress, groups }: Template,
   formed: boolean,
   number?: number,
 ): KubeObject {
@@ -130,7 +130,7 @@ export function externalService(
       type,
       ...(formed && {
         selector: {
-          ...selector(rules, cluster),
+          ...selector(rules, cluster, groups?.forClients),
           ...(number !== undefined && { [labels.member]: String(number) }),
         },
       }),

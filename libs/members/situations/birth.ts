@@ -164,11 +164,19 @@ export const notBegunWith = <Where extends World>(
 ): Situation<Where> => ({
   reason: 'NotBegun',
   decide(world) {
-    const { notes, rules, wantedVersion: version } = world;
+    const { notes, rules, template, wantedVersion: version } = world;
     if (hasBegun(notes)) return undefined;
     const seeds = seedsOf(world);
     const before = rules.isGapless ? rules.firstNumber - 1 : highestNumber(world);
-    const begun = { ...notesOf(world), seeds, lastNumber: before + seeds, formed: false, version };
+    const seedGroups = template.groups && { seedGroups: template.groups.wanted.slice(0, seeds) };
+    const begun = {
+      ...notesOf(world),
+      ...seedGroups,
+      seeds,
+      lastNumber: before + seeds,
+      formed: false,
+      version,
+    };
     const why = `a new cluster of ${seeds} members: recorded before the first is made, so that it never begins twice`;
     return {
       message: why,

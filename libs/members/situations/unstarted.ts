@@ -1,5 +1,6 @@
 import type { Step } from '../../engine/contract.ts';
 import { type ClaimFact, isFinished, isKept, type PodFact } from '../facts/facts.ts';
+import { templateOf } from '../member-template.ts';
 import { memberNumber } from '../names.ts';
 import { claimMadeFor, claimSizeOf, podMadeFor } from '../objects/made-with.ts';
 import { createClaim, deletePod, deleteUnused, recordNotes, setImage } from '../steps/plan.ts';
@@ -127,15 +128,16 @@ const hasNoImage = ({ hasRun, hindrance }: PodFact): boolean => !hasRun || hindr
 
 const isUnscheduled = (pod: PodFact): boolean => pod.nodeName === null && !pod.deleting && !isFinished(pod);
 
-const isOutdated = ({ template }: World, { madeFor }: PodFact): boolean =>
-  madeFor !== null && madeFor !== podMadeFor(template);
+const isOutdated = (world: World, pod: PodFact): boolean =>
+  pod.madeFor !== null && pod.madeFor !== podMadeFor(templateOf(world, pod));
 
-function isOutdatedClaim({ template, pods }: World, claim: ClaimFact): boolean {
+function isOutdatedClaim(world: World, claim: ClaimFact): boolean {
+  const template = templateOf(world, claim);
   const { name, phase, deleting, madeFor, size } = claim;
   const isOfSize = size === (claimSizeOf(template) ?? null);
   const isAsAsked = madeFor === null || (madeFor === claimMadeFor(template) && isOfSize);
   if (phase !== 'Pending' || deleting || isAsAsked) return false;
-  return pods.every((pod) => pod.claimName !== name || isUnscheduled(pod));
+  return world.pods.every((pod) => pod.claimName !== name || isUnscheduled(pod));
 }
 
 const namesOf = (facts: { name: string }[]): string => [...new Set(facts.map(({ name }) => name))].join(', ');

@@ -1,6 +1,6 @@
 import { isBeforeChange } from '../facts/facts.ts';
 import { memberNumber } from '../names.ts';
-import { seedNumbers } from '../notes.ts';
+import { type Notes, seedNumbers } from '../notes.ts';
 import { servesIn } from '../serving.ts';
 import { mendServices } from '../standing.ts';
 import { createMember, recordNotes, recordNumber } from '../steps/plan.ts';
@@ -22,7 +22,8 @@ const numbersOf = (world: World): number[] =>
     .flatMap((name) => memberNumber(world.cluster.name, name) ?? [])
     .sort((a, b) => a - b);
 
-export const forming: Situation = {
+/** `foundersOf`: those of the seeds that vote. */
+export const formingWith = (foundersOf: (notes: Notes) => number[]): Situation => ({
   reason: 'Forming',
   decide(world) {
     const { notes, pods } = world;
@@ -33,7 +34,9 @@ export const forming: Situation = {
     if (missing.length > 0)
       return {
         message: `${missing.length} of ${notes.seeds} members have no pod yet`,
-        steps: missing.flatMap((number) => createMember(world, number, seeds, 'the cluster begins with it')),
+        steps: missing.flatMap((number) =>
+          createMember(world, number, foundersOf(notes), 'the cluster begins with it'),
+        ),
       };
     if (serving < notes.seeds)
       return {
@@ -44,7 +47,9 @@ export const forming: Situation = {
     const why = `the cluster has formed: all ${notes.seeds} members serve`;
     return { message: why, steps: [recordNotes(world, { ...notes, formed: true }, why)] };
   },
-};
+});
+
+export const forming: Situation = formingWith(seedNumbers);
 
 export const returning: Situation = {
   reason: 'Returning',

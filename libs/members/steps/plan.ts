@@ -1,6 +1,6 @@
 import type { Step } from '../../engine/contract.ts';
-import { templateFor } from '../external.ts';
 import { type ClaimFact, isKept, type PodFact } from '../facts/facts.ts';
+import { templateFor } from '../member-template.ts';
 import { memberName } from '../names.ts';
 import { type Notes, seedNumbers } from '../notes.ts';
 import { memberClaim } from '../objects/claim.ts';
@@ -42,12 +42,12 @@ export function recordNumber(world: World, number: number): Step[] {
 
 /** The step that makes a member's claim; none where it exists or the cluster keeps no data on claims. */
 export function createClaim(world: World, number: number): Step[] {
-  const { rules, cluster, template } = world;
+  const { rules, cluster } = world;
   const lastNumber = Math.max(world.notes?.lastNumber ?? 0, number);
   const notes = world.notes && { ...world.notes, lastNumber };
   const claim = isKept(claimOf(world, number))
     ? undefined
-    : memberClaim(rules, cluster, template, number, notes);
+    : memberClaim(rules, cluster, templateFor(world, number), number, notes);
   if (!claim) return [];
   const args: CreateObject = { type: 'claim', object: claim };
   const why = `claim ${claim.metadata.name}: keeps the data of the member`;
@@ -68,8 +68,8 @@ export function createMember(world: World, number: number, start: unknown, why: 
 }
 
 /** Until the cluster has formed, its members begin with a backup, if it does: each with its share. */
-function beginningOf({ resource: { origin }, notes }: World, number: number) {
-  if (!notes || notes.formed || !origin || origin === 'damaged') return undefined;
+function beginningOf({ resource: { origin }, notes, rules }: World, number: number) {
+  if (rules.isLoaded || !notes || notes.formed || !origin || origin === 'damaged') return undefined;
   return { origin, share: { index: seedNumbers(notes).indexOf(number), of: notes.seeds } };
 }
 

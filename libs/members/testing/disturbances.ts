@@ -1,6 +1,6 @@
 import type { ClusterKey } from '../../kube/key.ts';
 import type { MemoryKube } from '../../kube/memory-kube.ts';
-import { type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import { type KubeCondition, type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import { bindingSecretName } from '../binding.ts';
 import { budgetShape } from '../objects/budget.ts';
 import type { SimulatedNode } from '../simulate/node.ts';
@@ -33,7 +33,8 @@ export const disturbances: Record<string, (node: SimulatedNode, moment: Moment) 
   podDeleted: (node, { pick }) => markDeleted(chosen(node.kube.kept(resourceTypes.pod), pick)),
   /** A drain of its node, which asks the disruption budget. */
   podDrained(node, { pick }) {
-    if (evictable(node) > 0) markDeleted(chosen(node.kube.kept(resourceTypes.pod), pick));
+    const pod = chosen(node.kube.kept(resourceTypes.pod), pick);
+    if (pod && evictable(node, pod) > 0) markDeleted(pod);
   },
   podEvicted(node, { pick }) {
     const pod = chosen(node.kube.kept(resourceTypes.pod), pick);
@@ -77,11 +78,15 @@ export const disturbances: Record<string, (node: SimulatedNode, moment: Moment) 
   },
 };
 
-/** How many pods the disruption budget lets a drain take; none where there is no budget. */
-function evictable({ kube }: SimulatedNode): number {
-  const [budget] = kube.kept(resourceTypes.budget);
+/** How many pods the disruption budget of this one lets a drain take; none where there is no budget. */
+function evictable({ kube }: SimulatedNode, pod: KubeObject): number {
+  const groupOf = ({ metadata }: KubeObject) => metadata.annotations?.[labels.group];
+  const budgets = kube.kept(resourceTypes.budget);
+  const ofGroup = budgets.find(({ metadata }) => metadata.name === `${key.name}-${groupOf(pod)}`);
+  const budget = ofGroup ?? budgets.find(({ metadata }) => metadata.name === key.name);
   const { minAvailable = Number.POSITIVE_INFINITY } = budget ? budgetShape(budget) : {};
-  return Math.max(0, kube.kept(resourceTypes.pod).filter(isReady).length - Number(minAvailable));
+  const counted = kube.kept(resourceTypes.pod).filter((each) => !ofGroup || groupOf(each) === groupOf(pod));
+  return Math.max(0, counted.filter(isReady).length - Number(minAvailable));
 }
 
 export function isReady({ metadata, status }: KubeObject): boolean {

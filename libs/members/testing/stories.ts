@@ -10,22 +10,31 @@ import { anyProgram } from '../simulate/any-program.ts';
 import { type SimulatedNode, simulatedNode } from '../simulate/node.ts';
 import type { Story } from './histories.ts';
 
-/** Whether as many members run as are asked for, with the image that is asked for, and volumes of that size at least. */
+const groupsOf = (pods: KubeObject[]): string =>
+  pods
+    .flatMap(({ metadata }) => metadata.labels?.[labels.group] ?? [])
+    .sort()
+    .join();
+
+/** Whether as many members run in each group as are asked for, with the image that is asked for, and volumes of that size at least. */
 export const runsAsAsked =
   <Spec>(rules: Rules<Spec>, node: SimulatedNode) =>
   (wanted: Spec): boolean => {
     const asked = rules.template(wanted);
     const { members, version, imageOf } = asked;
-    const leastSize = amountOf(claimSizeOf(asked) ?? '') ?? 0;
+    const isLarge = (claim: KubeObject) => {
+      const { size, group = '' } = claimFact(rules, claim);
+      const least = claimSizeOf({ ...asked, ...asked.groups?.own[group] });
+      return (amountOf(size ?? '') ?? 0) >= (amountOf(least ?? '') ?? 0);
+    };
     const running = node.running();
     const ofMembers = ({ metadata }: KubeObject) => metadata.labels?.[labels.member] !== undefined;
     return (
       node.kube.kept(resourceTypes.pod).filter(ofMembers).length === members &&
+      groupsOf(node.kube.kept(resourceTypes.pod)) === (asked.groups?.wanted ?? []).toSorted().join() &&
       running.length === members &&
       running.every(({ image }) => image === imageOf(version)) &&
-      node.kube
-        .kept(resourceTypes.claim)
-        .every((claim) => (amountOf(claimFact(rules, claim).size ?? '') ?? 0) >= leastSize)
+      node.kube.kept(resourceTypes.claim).every(isLarge)
     );
   };
 

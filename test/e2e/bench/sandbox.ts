@@ -18,6 +18,7 @@ import type { SandboxBench } from './bench.ts';
 
 export interface Sandbox {
   bench: SandboxBench;
+  stack: Stack;
   /** Ends all of it, and removes what it has written. */
   stop(): Promise<void>;
 }
@@ -39,7 +40,7 @@ export async function startSandbox(): Promise<Sandbox> {
       images: await everyImage([etcd, redis, postgres, mysql, mongodb, zookeeper, kafka, cassandra, nats]),
     });
     return {
-      bench: benchOf(stack),
+      ...{ bench: benchOf(stack), stack },
       async stop() {
         await stack.stop();
         await removeDir();

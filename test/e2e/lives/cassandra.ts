@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
+import type { CassandraSaid } from '../../../libs/engines/cassandra/said.ts';
 import { servers } from '../../../libs/engines/cassandra/servers.ts';
 import { openSession, type Session, textOf } from '../../../libs/engines/cassandra/session.ts';
-import type { KubeObject } from '../../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/credentials.ts';
+import type { Facts } from '../../../libs/members/facts/facts.ts';
 import type { Store } from '../../writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import { conditionOf } from '../stage.ts';
@@ -24,6 +26,7 @@ export const cassandraLife: Life = {
   needs: [secretWith(secret, password), secretWith(ofReports, 'of reports')],
   spec: {
     ...{ version: older, members: 3, storage: { size: '1Gi' } },
+    racks: ['a', 'b', 'c'].map((name) => ({ name })),
     ...{ password: { secret }, users: [{ name: 'reports', secret: ofReports }] },
     pod: { env: canaryEnvironment },
   },
@@ -40,9 +43,27 @@ export const cassandraLife: Life = {
       await hasPasswords(living);
       await isRepaired(living);
     },
-    'it shrinks': keepsCopies,
+    'it grows': hasRacks('a,a,b,c'),
+    'a pod is lost with its disk: there is a member with a new one': hasRacks('a,a,b,c'),
+    async 'it shrinks'(living) {
+      await hasRacks('a,b,c')(living);
+      await keepsCopies(living);
+    },
   },
 };
+
+/** By Cassandra's own word: one member names the racks of the others, and its pod its own. */
+function hasRacks(wanted: string) {
+  return async ({ seen, name, pods, until }: Living): Promise<void> => {
+    await until(`members are in the racks ${wanted}`, () => {
+      const { name: first = '', labels: own } = pods()[0]?.metadata ?? {};
+      const said = (seen.watched.decisions(name).at(-1)?.facts as Facts<CassandraSaid> | undefined)?.members[
+        first
+      ];
+      return said?.ok && [own?.[labels.group], ...Object.values(said.value.racks)].sort().join() === wanted;
+    });
+  };
+}
 
 /** Nobody comes with the password that Cassandra begins with, and another one is taken while clients write. */
 async function hasPasswords({ seen, until, pods, rests }: Living): Promise<void> {

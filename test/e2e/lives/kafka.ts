@@ -7,15 +7,21 @@ import {
   produceV9,
   ResponseError,
 } from '@platformatic/kafka';
+import type { Decision } from '../../../libs/engine/decision.ts';
 import { externalPort, ports } from '../../../libs/engines/kafka/begin.ts';
-import { connectKafka, tlsOptions } from '../../../libs/engines/kafka/client.ts';
+import { connectKafka } from '../../../libs/engines/kafka/client.ts';
+import { tlsOptions } from '../../../libs/engines/kafka/connection.ts';
 import { kafkaSpec } from '../../../libs/engines/kafka/resource.ts';
+import type { BrokersFact, KafkaFacts } from '../../../libs/engines/kafka/said.ts';
 import { servers } from '../../../libs/engines/kafka/servers.ts';
 import { usersPort } from '../../../libs/engines/kafka/users-listener.ts';
-import type { KubeObject } from '../../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/credentials.ts';
 import type { Store } from '../../writer.ts';
 import { canaryEnvironment } from '../canary.ts';
+import { conditionOf } from '../stage.ts';
+import { openConnection, startStream } from './kafka-stream.ts';
+import { hadLeaderLast } from './leader-last.ts';
 import type { Life } from './life.ts';
 import { addressesOf, type Living } from './living.ts';
 
@@ -26,6 +32,21 @@ const writer = { name: 'writer', password: 'That of the writer' };
 const secret = 'kafka-writer';
 const sasl = { mechanism: 'SCRAM-SHA-512', username: writer.name, password: writer.password } as const;
 
+const streamed = { name: 'stream', partitions: 3 };
+
+/** What lets many members run on one machine. */
+export const small = {
+  ...{ version: older, storage: { size: '1Gi' } },
+  // Its default takes 128 MB in one piece.
+  config: { 'log.cleaner.dedupe.buffer.size': 4_194_304 },
+  pod: {
+    env: [
+      ...canaryEnvironment,
+      { name: 'JAVA_TOOL_OPTIONS', value: '-Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1' },
+    ],
+  },
+};
+
 export const kafkaLife: Life = {
   engine: 'kafka',
   needs: [
@@ -35,38 +56,94 @@ export const kafkaLife: Life = {
     },
   ],
   spec: {
-    ...{ version: older, members: 3, storage: { size: '1Gi' } },
-    // Its default takes 128 MB in one piece.
-    config: { 'log.cleaner.dedupe.buffer.size': 4_194_304 },
-    topics: [{ name: 'orders', partitions: 2, config: { 'retention.ms': 3_600_000 } }],
-    pod: {
-      env: [
-        ...canaryEnvironment,
-        { name: 'JAVA_TOOL_OPTIONS', value: '-Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1' },
-      ],
-    },
+    ...{ ...small, members: 3 },
+    topics: [{ name: 'orders', partitions: 2, config: { 'retention.ms': 3_600_000 } }, streamed],
   },
   members: 3,
   growth: {
-    spec: { members: 4, topics: [{ name: 'orders', partitions: 5 }] },
-    ...{ members: 4, back: { members: 3 } },
+    spec: { members: 5, topics: [{ name: 'orders', partitions: 5 }, streamed] },
+    ...{ members: 5, back: { members: 3 } },
   },
+  copy: { spec: { members: 2 }, members: 2 },
   upgrade: { spec: { version: newer }, version: newer },
   services: (members, spec) => ('externalAccess' in spec ? 3 + members : 2),
   port: ports.client,
   hasTls: 'alone',
   withTls: {
-    users: [{ name: writer.name, secret, reads: ['kept'], writes: ['kept'] }],
+    users: [{ name: writer.name, secret, reads: ['kept', 'stream'], writes: ['kept', 'stream'] }],
     externalAccess: { type: 'LoadBalancer', host: 'kafka.example' },
   },
   connect: connectMember,
   leader: 'leader',
+  beside: streamOf,
   also: {
     'it is created': hasPartitions(2),
-    'it grows': hasPartitions(5),
+    async 'it grows'(living) {
+      await hasPartitions(5)(living);
+      assert.equal(Object.keys(brokersFactOf(living)?.partitions.copies ?? {}).length, 5, 'all are used');
+    },
+    async 'it is upgraded, one member after another'(living) {
+      hadLeaderLast(living);
+      await hasFeaturesLast(living);
+    },
     'it turns to TLS while it serves': sendsOutside,
   },
 };
+
+/** The addresses of these members, by their numbers. */
+export const membersOf = (pods: KubeObject[]): Map<number, string> =>
+  new Map(
+    pods.flatMap((pod) =>
+      addressesOf([pod], 0).map(
+        (address) => [Number(pod.metadata.labels?.[labels.member]), address.replace(/:0$/, '')] as const,
+      ),
+    ),
+  );
+
+/** What brokers have told the last pass that heard them. */
+export function brokersFactOf({ seen, name }: Living): BrokersFact | undefined {
+  const told = ({ facts }: Decision) =>
+    Object.values((facts as KafkaFacts | undefined)?.members ?? {}).flatMap(
+      (said) => (said.ok && said.value.ofBrokers) || [],
+    )[0];
+  const last = seen.watched.decisions(name).findLast(told);
+  return last && told(last);
+}
+
+function streamOf({ pods, trusted }: Living) {
+  const open = (host: string) =>
+    trusted()
+      ? openConnection(host, usersPort, { ...tlsOptions(trusted()), sasl })
+      : openConnection(host, ports.client);
+  const { verify, stop } = startStream(
+    { members: () => membersOf(pods()), open },
+    streamed.name,
+    streamed.partitions,
+  );
+  return {
+    stop,
+    async verify() {
+      const { messages, pauseMs } = await verify();
+      return `${messages} messages of idempotent producers, each there once; their longest pause: ${(pauseMs / 1000).toFixed(1)} s`;
+    },
+  };
+}
+
+/** They wait until their time has come. After that the version of before is refused. */
+async function hasFeaturesLast(living: Living): Promise<void> {
+  const { patch, until, resource, rests } = living;
+  const held = () => Object.keys(brokersFactOf(living)?.held ?? {});
+  assert.deepEqual(held(), ['metadata.version']);
+  await patch({ featuresAfter: '5s' });
+  await until('its features are used', () => held().length === 0);
+  await rests(3);
+  await patch({ version: older });
+  await until('there is no way back', () =>
+    conditionOf(resource(), 'Blocked')?.message.includes('does not know them'),
+  );
+  await patch({ version: newer });
+  await rests(3);
+}
 
 /** Clients that come from outside are sent to the names there, at whichever member they begin. */
 async function sendsOutside({ seen, name, pods, until, trusted }: Living): Promise<void> {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type TestContext, test } from 'node:test';
+import { after, type TestContext, test } from 'node:test';
 import type { Decision } from '../../../libs/engine/decision.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/credentials.ts';
@@ -50,6 +50,8 @@ export interface Life {
   leader?: string;
   /** Each member has data that no other one has: it has a client of its own, and what was on a lost disk is lost. */
   isEachAlone?: boolean;
+  /** Clients of another kind, which begin once it is there. What they answer after each chapter is printed. */
+  beside?(living: Living): { verify(): Promise<string>; stop(): Promise<void> };
   /** What else is true of this engine after a chapter. */
   also?: Partial<Record<Chapter, (living: Living, did: (step: string) => string[]) => void | Promise<void>>>;
 }
@@ -166,6 +168,8 @@ function isLeftOut(chapter: Chapter, { copy, changeAs, hasTls, isSlow }: Life, i
 export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean): void {
   const cluster = living(seen, name, life, isAlone);
   const tell = storyteller();
+  let clients: ReturnType<NonNullable<Life['beside']>> | undefined;
+  after(() => clients?.stop());
   for (const [chapter, happens] of Object.entries(chapters)) {
     if (isLeftOut(chapter as Chapter, life, isAlone)) continue;
     tell(chapter, async (t) => {
@@ -174,6 +178,8 @@ export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean)
       await cluster.servesAll();
       const pausesMs = [...cluster.writers.values()].map((writer) => writer.takePauseMs());
       t.diagnostic(`the longest pause of writes: ${(Math.max(...pausesMs) / 1000).toFixed(1)} s`);
+      clients ??= life.beside?.(cluster);
+      if (clients) t.diagnostic(await clients.verify());
       await life.also?.[chapter as Chapter]?.(cluster, (step) =>
         doneTo(step, seen.watched.decisions(name).slice(begun)),
       );
@@ -181,6 +187,7 @@ export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean)
   }
   tell('it is deleted, with all that it has, where nothing is to be kept', async () => {
     await cluster.finish();
+    await clients?.stop();
     await cluster.patch({ storage: { keepAfterDelete: 0 } });
     await cluster.until('that is seen', () => /"keepAfterDelete":0/.test(JSON.stringify(cluster.resource())));
     await cluster.rests(cluster.pods().length);

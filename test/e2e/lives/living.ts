@@ -18,7 +18,7 @@ import type { Life } from './life.ts';
 export type Living = ReturnType<typeof living>;
 
 /** What the chapters do to a cluster, and see of it. Clients write to it from here on. `isAlone`: no other life is told beside it. */
-export function living(seen: Seen, name: string, life: Life, isAlone = true) {
+export function living(seen: Seen, name: string, life: Life, isAlone = true, hasWriters = true) {
   const { stage, watched } = seen;
   const engine = engineOf(life.engine);
   if (!engine) throw new Error(`there is no engine ${life.engine}`);
@@ -67,7 +67,7 @@ export function living(seen: Seen, name: string, life: Life, isAlone = true) {
     writers.set(member, startWriter({ ...place, prefix: `${name}/${++begun}/`, betweenWritesMs: 50 }));
   };
   const numbers = Array.from({ length: life.members }, (_, index) => `${name}-${index}`);
-  for (const member of life.isEachAlone ? numbers : ['']) write(member);
+  if (hasWriters) for (const member of life.isEachAlone ? numbers : ['']) write(member);
   const stop = () => Promise.all([...writers.values()].map((writer) => writer.stop()));
   after(stop);
 
@@ -171,6 +171,10 @@ export function living(seen: Seen, name: string, life: Life, isAlone = true) {
     },
   };
 }
+
+/** The same for a story that has clients of its own. */
+export const watchedLife = (seen: Seen, name: string, life: Life): Living =>
+  living(seen, name, life, true, false);
 
 /** Where clients reach these members. */
 export const addressesOf = (pods: KubeObject[], port: number): string[] =>

@@ -3,6 +3,7 @@ import { int, openSession, type Session, text, types } from '../../../libs/engin
 import type { TrustedName } from '../../../libs/members/credentials.ts';
 import type { Store } from '../../writer.ts';
 import { canaryEnvironment } from '../canary.ts';
+import { hadLeaderLast } from './leader-last.ts';
 import type { Life } from './life.ts';
 
 const [older = '', newer = ''] = Object.keys(servers.downloads?.lists ?? {});
@@ -27,6 +28,7 @@ export const zookeeperLife: Life = {
   hasTls: true,
   connect: connectServer,
   leader: 'leader',
+  also: { 'it is upgraded, one member after another': hadLeaderLast },
 };
 
 const everybody = Buffer.concat([int(1), int(31), text('world'), text('anyone')]);

@@ -43,7 +43,7 @@ export const dormantRights: readonly DormantRight[] = [
     ...{ ...worker, apiGroup: '', resource: 'secrets', verb },
     reason: 'Only where a cluster asks for a password, or for another one.',
   })),
-  ...['cassandras', 'zookeepers'].map((resource) => ({
+  ...['cassandras', 'kafkas', 'zookeepers'].map((resource) => ({
     ...{ ...worker, apiGroup: 'quorate.io', resource, verb: 'create' },
     reason: 'Only where a backup becomes a cluster, which its life tells: in CI, in the sandbox.',
   })),

@@ -1,11 +1,12 @@
 import type { PodFact } from '../../../members/facts/facts.ts';
+import { balanceOf, joining } from '../../../members/groups.ts';
 import { memberName } from '../../../members/names.ts';
 import { servesIn } from '../../../members/serving.ts';
 import { correctingDown } from '../../../members/situations/voting.ts';
 import { createMember, deleteClaim, deletePod, recordNotes } from '../../../members/steps/plan.ts';
 import { minorOf } from '../../../members/versions.ts';
 import { claimOfPod, highestNumber, type Situation, wantedNames } from '../../../members/world.ts';
-import { hasData, type Member, numberIn, numbersIn, type World } from '../ring.ts';
+import { hasData, isRackOverfull, type Member, numberIn, numbersIn, type World } from '../ring.ts';
 import type { Start } from '../rules.ts';
 import { command } from './command.ts';
 
@@ -70,8 +71,7 @@ export const joinerHeldUp: Situation<World> = {
       ({ name, deleting }) =>
         !deleting && notes?.places?.[name] === undefined && !ring.members.some((each) => each.name === name),
     );
-    const isSurplus = numbersIn(world).length > world.template.members;
-    if (!joiner || (!lost && !isSurplus)) return undefined;
+    if (!joiner || (!lost && !isRackOverfull(world, joiner.name))) return undefined;
     // It may have joined a moment ago, and have copies that nobody else has.
     const places = Object.values(notes?.places ?? {}).map(({ id }) => id);
     const known = ring.members.flatMap(({ said }) => Object.keys(said.peers));
@@ -108,14 +108,15 @@ export const correcting: Situation<World> = {
   },
 };
 
-/** Its successor gets the same part of the data from those that have copies. */
+/** Its successor gets the same part of the data from those that have copies. It is in the same rack. */
 export const placeTaken: Situation<World> = {
   reason: 'PlaceTaken',
   decide(world) {
-    const { ring, notes, template, pods } = world;
-    const [lost] = ring.lost;
+    const { ring, notes, pods } = world;
+    const { lacking } = balanceOf(world);
+    const lost = ring.lost.find(({ rack }) => lacking.includes(rack));
     const numbers = numbersIn(world);
-    if (!lost || !notes || numbers.length >= template.members || isMixed(world)) return undefined;
+    if (!lost || !notes || isMixed(world)) return undefined;
     if (!pods.every((pod) => servesIn(world, pod))) return undefined;
     const next = highestNumber(world) + 1;
     const name = memberName(world.cluster.name, next);
@@ -128,7 +129,7 @@ export const placeTaken: Situation<World> = {
       message: why,
       steps: [
         recordNotes(world, { ...notes, lastNumber: next, places }, why),
-        ...createMember(world, next, start, why),
+        ...createMember(joining(world, lost.rack), next, start, why),
       ],
       requeueAfterMs: 500,
     };

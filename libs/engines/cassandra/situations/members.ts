@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Step } from '../../../engine/contract.ts';
 import type { PodFact } from '../../../members/facts/facts.ts';
+import { balanceOf } from '../../../members/groups.ts';
 import type { Notes } from '../../../members/notes.ts';
 import {
   createMember,
@@ -10,7 +11,7 @@ import {
   recordNumber,
 } from '../../../members/steps/plan.ts';
 import { claimOfPod, highestNumber, type Situation } from '../../../members/world.ts';
-import { hasData, numberIn, numbersIn, type World } from '../ring.ts';
+import { hasData, isRackOverfull, numberIn, numbersIn, type World } from '../ring.ts';
 import type { Start } from '../rules.ts';
 import type { Left } from '../steps.ts';
 import { command } from './command.ts';
@@ -50,10 +51,11 @@ export const growing: Situation<World> = {
   decide(world) {
     const { template, pods, wantedVersion } = world;
     const numbers = numbersIn(world);
-    if (numbers.length >= template.members || pods.some(({ version }) => version !== wantedVersion))
-      return undefined;
+    const { lacking } = balanceOf(world);
+    if (lacking.length === 0 || pods.some(({ version }) => version !== wantedVersion)) return undefined;
     const next = highestNumber(world) + 1;
-    const why = `${numbers.length} members, ${template.members} wanted`;
+    const [rack] = lacking;
+    const why = `${numbers.length} members, ${template.members} wanted${rack ? `; rack ${rack} lacks one` : ''}`;
     return {
       message: why,
       steps: [
@@ -65,12 +67,13 @@ export const growing: Situation<World> = {
   },
 };
 
-/** The last one. That is noted before it is told so: nobody can stop it then. */
+/** The last one that is too many in its rack. That is noted before it is told so: nobody can stop it then. */
 export const leaving: Situation<World> = {
   reason: 'Leaving',
   decide(world) {
     const { ring, template, notes } = world;
-    const [last] = ring.members.toSorted((a, b) => numberIn(world, b.name) - numberIn(world, a.name));
+    const { surplus } = balanceOf(world);
+    const last = ring.members.find(({ name }) => numberIn(world, name) === surplus.at(-1));
     const left = ring.members.length - 1;
     if (!notes || !last || left < template.members) return undefined;
     const why = `${last.name}: ${left + 1} members, ${template.members} wanted, so the others get its part of the data`;
@@ -108,7 +111,7 @@ export const left: Situation<World> = {
     const answers = ring.members.length > others.length;
     const evidence = { id, others: others.map(({ ip }) => ip) };
     const isHeldUp = ring.lost.length > 0;
-    const isWanted = numbersIn(world).length <= world.template.members;
+    const isWanted = !isRackOverfull(world, pod.name);
     if (notes && answers && (isHeldUp || isWanted) && others.every(({ said }) => id in said.peers)) {
       const because = isHeldUp ? 'another member has lost its data first' : 'it is wanted again';
       const why = `${pod.name}: stays, because ${because}`;

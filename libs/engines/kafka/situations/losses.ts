@@ -1,9 +1,8 @@
 import { isDown, type PodFact } from '../../../members/facts/facts.ts';
-import { seedNumbers } from '../../../members/notes.ts';
 import { correctingDown } from '../../../members/situations/voting.ts';
 import { createMember } from '../../../members/steps/plan.ts';
 import { type Situation, wantedNames } from '../../../members/world.ts';
-import { hasData, nameIn, numberIn, type World } from '../group.ts';
+import { foundersOf, hasData, isController, nameIn, numberIn, type World } from '../overview.ts';
 import { whyNeeded } from '../said.ts';
 
 /** Members that are away, and those whose data is gone. */
@@ -18,7 +17,8 @@ export const returning: Situation<World> = {
     );
     if (missing.length === 0) return undefined;
     const why = 'its claim keeps its data, so it returns';
-    const othersOf = (number: number) => numbers.filter((other) => other !== number);
+    const othersOf = (number: number) =>
+      numbers.filter((other) => other !== number && isController(world, other));
     return {
       message: `${missing.length} members have no pod: ${why}`,
       steps: missing.flatMap((number) => createMember(world, number, othersOf(number), why)),
@@ -33,9 +33,9 @@ export const returning: Situation<World> = {
 export const correcting: Situation<World> = {
   reason: correctingDown.reason,
   decide(world) {
-    const { group, pods } = world;
+    const { overview, pods } = world;
     const isSpared = (pod: PodFact) =>
-      group !== undefined && whyNeeded(group, numberIn(world, pod)) === undefined;
+      overview !== undefined && whyNeeded(overview, numberIn(world, pod)) === undefined;
     return correctingDown.decide({
       ...world,
       pods: pods.filter((pod) => pod.ready || isDown(pod) || isSpared(pod)),
@@ -47,12 +47,12 @@ export const correcting: Situation<World> = {
 export const majorityLost: Situation<World> = {
   reason: 'MajorityLost',
   decide(world) {
-    const { group, notes } = world;
+    const { overview, notes } = world;
     // Until it is noted who votes, those do that it began with.
     const noted = notes?.voters?.map((name) => numberIn(world, { name }));
-    const voters = noted ?? (notes ? seedNumbers(notes) : []);
+    const voters = noted ?? (notes ? foundersOf(notes) : []);
     const left = voters.filter((number) => hasData(world, number));
-    if (group || left.length * 2 > voters.length) return undefined;
+    if (overview || left.length * 2 > voters.length) return undefined;
     const names = left.map((number) => nameIn(world, number)).join(', ');
     const evidence = `of ${voters.length} controllers that vote, ${left.length} still have their data${names && `: ${names}`}`;
     return {
@@ -61,7 +61,7 @@ export const majorityLost: Situation<World> = {
         rule: 'no member begins where those that have the data are no majority: new ones would decide without it',
         evidence,
         action:
-          'bring the volumes back; or save what the members have, delete the resource and create it again',
+          'bring the volumes back; or restore a backup; or save what the members have, delete the resource and create it again',
       },
       requeueAfterMs: 10_000,
     };
@@ -71,9 +71,9 @@ export const majorityLost: Situation<World> = {
 /** All members are here, so whoever had the latest of these partitions is gone with its disk. */
 export const partitionsLost: Situation<World> = {
   reason: 'PartitionsLost',
-  decide({ group }) {
-    if (!group || group.partitions.leaderless === 0) return undefined;
-    const { leaderless, firstLeaderless } = group.partitions;
+  decide({ overview }) {
+    if (!overview || overview.partitions.leaderless === 0) return undefined;
+    const { leaderless, firstLeaderless } = overview.partitions;
     const evidence = `${leaderless} partitions have no leader, e.g. ${firstLeaderless}: whoever has all their messages is gone`;
     return {
       message: evidence,

@@ -5,7 +5,7 @@ import { renewing } from '../../../members/situations/order.ts';
 import { recordNotes } from '../../../members/steps/plan.ts';
 import { minorOf } from '../../../members/versions.ts';
 import { highestNumber, type Situation } from '../../../members/world.ts';
-import { numberIn, numbersIn, type World } from '../group.ts';
+import { numberIn, numbersIn, type World } from '../overview.ts';
 import { lacksMetadataVersion, metadataVersion, whyNeeded } from '../said.ts';
 import { leastInSync } from '../settings.ts';
 import type { RaiseFeatures, SetLeastInSync, Spared } from '../steps.ts';
@@ -17,10 +17,10 @@ import { whyStrange } from './users.ts';
 export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
-    const { group } = world;
-    if (!group) return undefined;
+    const { overview } = world;
+    if (!overview) return undefined;
     // Whoever deletes a claim wants another disk. It goes with its pod, and others have what is on it.
-    const isSpare = (claim: ClaimFact) => !group.partitions.sole?.[numberIn(world, claim)];
+    const isSpare = (claim: ClaimFact) => !overview.partitions.sole?.[numberIn(world, claim)];
     const claims = world.claims.map((claim) => (isSpare(claim) ? { ...claim, deleting: false } : claim));
     const decided = renewing.decide({ ...world, claims });
     const { steps = [] } = decided ?? {};
@@ -29,14 +29,14 @@ export const rolling: Situation<World> = {
     const strange = whyStrange(world);
     if (strange) return strange;
     const number = numberIn(world, { name: restart.subject });
-    const why = whyNeeded(group, number);
+    const why = whyNeeded(overview, number);
     if (why !== undefined)
       return {
         message: `${restart.subject} is to restart, and cannot yet: ${why}`,
         about: [restart.subject],
         requeueAfterMs: 1000,
       };
-    const evidence: Spared = { spared: { ip: group.ip, number, forGood: false } };
+    const evidence: Spared = { spared: { ...overview.place, number, forGood: false } };
     const withEvidence = { ...restart, args: { ...(restart.args as object), ...evidence } };
     return { ...decided, steps: steps.map((step) => (step === restart ? withEvidence : step)) };
   },
@@ -46,7 +46,7 @@ export const rolling: Situation<World> = {
 const featuresInMs = ({ notes, spec, nowMs }: World): number =>
   (notes?.held?.sinceMs ?? nowMs) + (durationMs(String(spec.featuresAfter)) ?? 0) - nowMs;
 
-const haveNewFeatures = ({ group }: World): boolean => Object.keys(group?.held ?? {}).length > 0;
+const haveNewFeatures = ({ overview }: World): boolean => Object.keys(overview?.held ?? {}).length > 0;
 
 const featuresLater = ({ template, spec }: World): string =>
   `the features of ${template.version} are used after ${spec.featuresAfter}`;
@@ -55,9 +55,9 @@ const featuresLater = ({ template, spec }: World): string =>
 export const featuresNoted: Situation<World> = {
   reason: 'FeaturesNoted',
   decide(world) {
-    const { group, notes, template } = world;
+    const { overview, notes, template } = world;
     const features = minorOf(template.version);
-    if (!group || !notes || haveNewFeatures(world) || (notes.features === features && !notes.held))
+    if (!overview || !notes || haveNewFeatures(world) || (notes.features === features && !notes.held))
       return undefined;
     const { held: _, ...others } = notes;
     const why = `the features of ${features} are in use, so no older version can take over`;
@@ -82,11 +82,11 @@ export const versionRefused: Situation<World> = {
 /** The cluster itself keeps it, once it has begun with it. Members have it in their settings, too, and that counts no more. */
 export const leastInSyncSet: Situation<World> = {
   reason: 'LeastInSyncSet',
-  decide({ group, spec, template }) {
-    const copies = leastInSync(spec.config, template.members);
-    if (!group || group.leastInSync === null || group.leastInSync === copies) return undefined;
-    const why = `partitions take writes while ${copies} copies are in sync, instead of ${group.leastInSync}`;
-    const args: SetLeastInSync = { ip: group.ip, copies };
+  decide({ overview, spec }) {
+    const copies = leastInSync(spec.config, spec.members);
+    if (!overview || overview.leastInSync === null || overview.leastInSync === copies) return undefined;
+    const why = `partitions take writes while ${copies} copies are in sync, instead of ${overview.leastInSync}`;
+    const args: SetLeastInSync = { ...overview.place, copies };
     return { message: why, steps: [{ step: 'setLeastInSync', why, args }], requeueAfterMs: 200 };
   },
 };
@@ -95,8 +95,8 @@ export const leastInSyncSet: Situation<World> = {
 export const featuresRaised: Situation<World> = {
   reason: 'FeaturesRaised',
   decide(world) {
-    const { group, notes, spec, nowMs, template } = world;
-    if (!group || !notes || !haveNewFeatures(world)) return undefined;
+    const { overview, notes, spec, nowMs, template } = world;
+    if (!overview || !notes || !haveNewFeatures(world)) return undefined;
     const { version } = template;
     if (notes.held?.version !== version) {
       const why = `all members run ${version}: ${featuresLater(world)}`;
@@ -104,7 +104,7 @@ export const featuresRaised: Situation<World> = {
       return { message: why, steps, requeueAfterMs: 100 };
     }
     if (featuresInMs(world) > 0) return undefined;
-    const names = Object.entries(group.held)
+    const names = Object.entries(overview.held)
       .map(([name, [used, known]]) => `${name} ${used} to ${known}`)
       .sort();
     const why = `all members run ${version} for ${spec.featuresAfter}, so its features are used: ${names.join(', ')}`;
@@ -112,7 +112,7 @@ export const featuresRaised: Situation<World> = {
     const gone = Array.from({ length: highestNumber(world) }, (_, index) => index + 1).filter(
       (number) => !present.includes(number),
     );
-    const args: RaiseFeatures = { ip: group.ip, gone };
+    const args: RaiseFeatures = { ...overview.place, gone };
     return { message: why, steps: [{ step: 'raiseFeatures', why, args }], requeueAfterMs: 500 };
   },
 };
@@ -120,10 +120,10 @@ export const featuresRaised: Situation<World> = {
 /** Without it, no member begins with a newer version. Nobody can have used an older one, so this waits for nothing. */
 export const metadataVersionMissing: Situation<World> = {
   reason: 'MetadataVersionMissing',
-  decide({ group }) {
-    if (!group || !lacksMetadataVersion(group)) return undefined;
+  decide({ overview }) {
+    if (!overview || !lacksMetadataVersion(overview)) return undefined;
     const why = `the controllers' log has no ${metadataVersion}, and a newer version of Kafka could not read it: it gets one`;
-    const args: RaiseFeatures = { ip: group.ip, gone: [] };
+    const args: RaiseFeatures = { ...overview.place, gone: [] };
     return { message: why, steps: [{ step: 'raiseFeatures', why, args }], requeueAfterMs: 500 };
   },
 };
@@ -131,8 +131,8 @@ export const metadataVersionMissing: Situation<World> = {
 /** Members are ready before they have all that they missed. */
 export const copiesBehind: Situation<World> = {
   reason: 'CopiesBehind',
-  decide({ group }) {
-    const needed = Object.keys(group?.partitions.needed ?? {}).length;
+  decide({ overview }) {
+    const needed = Object.keys(overview?.partitions.needed ?? {}).length;
     if (needed === 0) return undefined;
     const message = `some partitions have yet to get all messages: without each of ${needed} members, they would take none`;
     return { message, requeueAfterMs: 2000 };

@@ -2,7 +2,7 @@ import { recordNotes } from '../../../members/steps/plan.ts';
 import { ownCertificate } from '../../../members/tls.ts';
 import { modesOf, onlyTls } from '../../../members/tls-modes.ts';
 import type { Situation } from '../../../members/world.ts';
-import { nameIn, numbersIn, type World } from '../group.ts';
+import { nameIn, numbersIn, type World } from '../overview.ts';
 import type { ControllerFact } from '../said.ts';
 import { listenerFor } from '../tls.ts';
 import { changeVoter } from './members.ts';
@@ -14,15 +14,15 @@ import { changeVoter } from './members.ts';
 export const listenersChanging: Situation<World> = {
   reason: 'ListenersChanging',
   decide(world) {
-    const { group, notes, spec, cluster } = world;
+    const { overview, notes, spec, cluster } = world;
     const isAsked = spec.tls !== undefined;
     const modes = modesOf(world);
     const isTime = isAsked ? modes.every((mode) => mode > 0) : modes.every((mode) => mode < onlyTls);
-    if (!group || !notes || !isTime || isAsked === (notes.tls !== undefined)) return undefined;
+    if (!overview || !notes || !isTime || isAsked === (notes.tls !== undefined)) return undefined;
     const how = isAsked ? 'with TLS' : 'without TLS';
     const present = numbersIn(world);
     const byNumber = (a: ControllerFact, b: ControllerFact) => a.number - b.number;
-    const behind = [...group.voters, ...group.observers]
+    const behind = [...overview.voters, ...overview.observers]
       .sort(byNumber)
       .find(({ number, isCurrent }) => !isCurrent && present.includes(number));
     if (behind)
@@ -30,12 +30,12 @@ export const listenersChanging: Situation<World> = {
         message: `the controller of ${nameIn(world, behind.number)} has yet to hear how the others listen`,
         requeueAfterMs: 500,
       };
-    const unknown = group.voters
+    const unknown = overview.voters
       .toSorted(byNumber)
-      .find(({ number }) => !group.listeners[number]?.includes(listenerFor(isAsked)));
+      .find(({ number }) => !overview.listeners[number]?.includes(listenerFor(isAsked)));
     if (unknown) {
       const why = `${nameIn(world, unknown.number)}: the others learn where it listens ${how}`;
-      const steps = [changeVoter(world, group, 'updateVoter', unknown, why)];
+      const steps = [changeVoter(world, overview, 'updateVoter', unknown, why)];
       return { message: why, steps, requeueAfterMs: 200 };
     }
     const { tls: _, ...others } = notes;

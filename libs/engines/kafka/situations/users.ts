@@ -3,7 +3,7 @@ import { hasBegun } from '../../../members/notes.ts';
 import { accessChanged } from '../../../members/situations/access.ts';
 import { certificateIn, ownCertificate } from '../../../members/tls.ts';
 import type { Decided, Situation } from '../../../members/world.ts';
-import type { World } from '../group.ts';
+import type { World } from '../overview.ts';
 import type { ChangeRights, SetPassword } from '../steps.ts';
 import { app, certificateUser, rightsChange } from '../users.ts';
 import { takenBy } from '../users-turn.ts';
@@ -34,19 +34,19 @@ export const memberStrange: Situation<World> = {
 export const passwordSet: Situation<World> = {
   reason: 'PasswordSet',
   decide(world) {
-    const { group, facts } = world;
+    const { overview, facts } = world;
     const said = saidIn(world);
     const version = facts.password?.ok ? facts.password.value?.version : undefined;
-    if (!group || !said || version === undefined || said.app === version) return undefined;
+    if (!overview || !said || version === undefined || said.app === version) return undefined;
     const why = `clients come as "${app}", with the password of now`;
-    const args: SetPassword = { ip: group.ip, version };
+    const args: SetPassword = { ...overview.place, version };
     return { message: why, steps: [{ step: 'setPassword', why, args }], requeueAfterMs: 200 };
   },
 };
 
 export const usersChanged = accessChanged<World>((world) => {
   const said = saidIn(world);
-  return said && world.group && { name: 'users', access: said.access, place: { ip: world.group.ip } };
+  return said && world.overview && { name: 'users', access: said.access, place: world.overview.place };
 });
 
 /** All members run as they are to, so the one that leads should tell. No event says when it does. */
@@ -62,13 +62,13 @@ export const usersUnread: Situation<World> = {
 export const rightsChanged: Situation<World> = {
   reason: 'RightsChanged',
   decide(world) {
-    const { group, spec } = world;
+    const { overview, spec } = world;
     const said = saidIn(world);
     const change = said && rightsChange(spec.users ?? [], said);
-    if (!group || !change) return undefined;
+    if (!overview || !change) return undefined;
     const names = [...change.given, ...change.taken].map((right) => right.replace(/ .*/, ''));
     const why = `what ${[...new Set(names)].sort().join(', ')} may do is as the spec has it`;
-    const args: ChangeRights = { ip: group.ip, ...change };
+    const args: ChangeRights = { ...overview.place, ...change };
     return { message: why, steps: [{ step: 'changeRights', why, args }], requeueAfterMs: 200 };
   },
 };

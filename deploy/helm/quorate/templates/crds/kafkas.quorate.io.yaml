@@ -58,11 +58,114 @@ spec:
                   minLength: 1
                 members:
                   default: 3
-                  description: How many members there are, each of them a broker and a controller. Up to five of them vote.
+                  description: How many brokers there are. Without spec.controllers each is a controller, too, and up to five of
+                    them vote.
                   type: integer
                   minimum: 1
                   maximum: 50
                   format: int32
+                controllers:
+                  type: object
+                  properties:
+                    members:
+                      default: 3
+                      description: "How many there are: 1, 3 or 5. All of them vote."
+                      type: integer
+                      minimum: 1
+                      maximum: 5
+                      format: int32
+                    storage:
+                      default:
+                        size: 5Gi
+                      description: The volume of each controller.
+                      type: object
+                      properties:
+                        size:
+                          default: 5Gi
+                          description: How much each controller has.
+                          type: string
+                          pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
+                        class:
+                          description: The storage class; that of the brokers if absent.
+                          type: string
+                          minLength: 1
+                    pod:
+                      description: Fields that they have in place of those in spec.pod.
+                      type: object
+                      properties:
+                        labels:
+                          description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                          type: object
+                          additionalProperties:
+                            type: string
+                        annotations:
+                          description: Annotations added to each member pod.
+                          type: object
+                          additionalProperties:
+                            type: string
+                        nodeSelector:
+                          description: Only nodes with these labels run members.
+                          type: object
+                          additionalProperties:
+                            type: string
+                        affinity:
+                          description: Scheduling affinity of the member pods, as in a pod.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        antiAffinity:
+                          description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
+                            name.
+                          type: boolean
+                        tolerations:
+                          description: Tolerations of the member pods, as in a pod.
+                          type: array
+                          items:
+                            type: object
+                            properties: {}
+                            x-kubernetes-preserve-unknown-fields: true
+                        topologySpreadConstraints:
+                          description: How the member pods are spread, e.g. over zones, as in a pod.
+                          type: array
+                          items:
+                            type: object
+                            properties: {}
+                            x-kubernetes-preserve-unknown-fields: true
+                        priorityClassName:
+                          description: The priority class of the member pods.
+                          type: string
+                        resources:
+                          description: Requests and limits of each member, as in a container.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        env:
+                          description: Environment of the members, as in a container.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                type: string
+                                minLength: 1
+                                description: The name of the variable.
+                            required:
+                              - name
+                            x-kubernetes-preserve-unknown-fields: true
+                        securityContext:
+                          description: Security context of the member pods, as in a pod.
+                          type: object
+                          properties: {}
+                          x-kubernetes-preserve-unknown-fields: true
+                        imagePullSecrets:
+                          description: Secrets with which the image is pulled, as in a pod.
+                          type: array
+                          items:
+                            type: object
+                            properties: {}
+                            x-kubernetes-preserve-unknown-fields: true
+                  description: Controllers with pods of their own. spec.members are brokers alone then. A cluster has them from
+                    its beginning, or never.
                 storage:
                   default:
                     size: 10Gi
@@ -85,7 +188,7 @@ spec:
                 moveRate:
                   default: 50Mi
                   description: How much a second each member sends and receives at most for partitions that move from one member
-                    to another.
+                    to another. "0" pauses that.
                   type: string
                   pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                 config:
@@ -218,6 +321,130 @@ spec:
                       - secret
                   description: Users beside "app", who may do everything. With this field, even if the list is empty, nobody
                     comes without a password. It needs spec.tls.
+                backup:
+                  type: object
+                  properties:
+                    to:
+                      type: object
+                      properties:
+                        s3:
+                          description: Amazon S3, or any store that speaks as it does.
+                          type: object
+                          properties:
+                            bucket:
+                              type: string
+                              minLength: 3
+                              description: The name of the bucket.
+                            prefix:
+                              description: A folder in it, below which everything is kept.
+                              type: string
+                            region:
+                              description: Its region; us-east-1 if absent.
+                              type: string
+                            endpoint:
+                              description: The store's address, where it is not Amazon's.
+                              type: string
+                              format: uri
+                            forcePathStyle:
+                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              type: boolean
+                            secret:
+                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              type: string
+                              minLength: 1
+                          required:
+                            - bucket
+                        azure:
+                          description: Azure Blob Storage.
+                          type: object
+                          properties:
+                            container:
+                              type: string
+                              minLength: 3
+                              description: The name of the container.
+                            prefix:
+                              description: A folder in it, below which everything is kept.
+                              type: string
+                            endpoint:
+                              description: The store's address, where it is not Azure's own.
+                              type: string
+                              format: uri
+                            secret:
+                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              type: string
+                              minLength: 1
+                          required:
+                            - container
+                        gcs:
+                          description: Google Cloud Storage.
+                          type: object
+                          properties:
+                            bucket:
+                              type: string
+                              minLength: 3
+                              description: The name of the bucket.
+                            prefix:
+                              description: A folder in it, below which everything is kept.
+                              type: string
+                            endpoint:
+                              description: The store's address, where it is not Google's own.
+                              type: string
+                              format: uri
+                            secret:
+                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              type: string
+                              minLength: 1
+                          required:
+                            - bucket
+                        claim:
+                          description: A PersistentVolumeClaim, for a first try without a store.
+                          type: object
+                          properties:
+                            name:
+                              type: string
+                              minLength: 1
+                              description: The name of a claim in the same namespace, which has to be there.
+                            prefix:
+                              description: A folder in it, below which everything is kept.
+                              type: string
+                          required:
+                            - name
+                      description: Where backups are kept.
+                    encryption:
+                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
+                        them.
+                      type: object
+                      properties:
+                        secret:
+                          type: string
+                          minLength: 1
+                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                      required:
+                        - secret
+                    schedule:
+                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
+                        only when somebody creates a Backup."
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    keep:
+                      default: 7
+                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
+                        once a newer one is safe.
+                      x-kubernetes-int-or-string: true
+                    drill:
+                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
+                        only so is it known to be good."
+                      type: string
+                      enum:
+                        - daily
+                        - weekly
+                        - monthly
+                  required:
+                    - to
+                  description: Backups of this cluster.
                 pod:
                   type: object
                   properties:

@@ -1,0 +1,59 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Engine } from '../../engine/contract.ts';
+import { resourceTypes } from '../../kube/object.ts';
+import { simulatedNode } from '../../members/simulate/node.ts';
+import { storyWith } from '../../members/testing/story.ts';
+import { cassandraBy } from './index.ts';
+import { cassandraLikeness } from './likeness.ts';
+import { cassandraSpec } from './resource.ts';
+
+const racksOf = (names: string) => [...names].map((name) => ({ name, nodeSelector: { zone: name } }));
+
+async function begun(members: number) {
+  const likeness = cassandraLikeness(() => node.disks());
+  const node = simulatedNode('cassandra', likeness);
+  const spec = cassandraSpec.parse({ members, racks: racksOf('abc'), repairEvery: 0 });
+  const story = storyWith(cassandraBy(likeness.connect) as Engine, node, spec);
+  await story.settle();
+  /** The number of each member, and the zone of its node. */
+  const zones = () =>
+    story
+      .pods()
+      .map(
+        ({ metadata, spec: made }) =>
+          metadata.name.slice(-1) + (made as { nodeSelector: { zone: string } }).nodeSelector.zone,
+      )
+      .sort()
+      .join(' ');
+  return { ...story, zones, likeness };
+}
+
+test('members are dealt out over the racks, and the successor of a lost one is in its rack also while the ring grows', async () => {
+  const { node, pods, edit, settle, zones, likeness } = await begun(3);
+  assert.equal(zones(), '1a 2b 3c');
+  for (const { metadata } of [...pods(), ...node.kube.kept(resourceTypes.claim)])
+    if (metadata.name === 'example-3') metadata.deletionTimestamp = new Date(0).toISOString();
+  edit({ members: 5 });
+  await settle();
+  assert.equal(zones(), '1a 2b 4c 5a 6b');
+  assert.deepEqual(likeness.violations, []);
+});
+
+test('another rack gets its member before one of the others leaves', async () => {
+  const { edit, until, settle, zones } = await begun(4);
+  edit({ racks: racksOf('abcd') });
+  await until('it has joined', () => zones() === '1a 2b 3c 4a 5d');
+  await settle();
+  assert.equal(zones(), '1a 2b 3c 5d');
+});
+
+test('a rack that has members cannot be taken away, and two racks are refused', async () => {
+  const { edit, pass } = await begun(3);
+  edit({ racks: racksOf('abd') });
+  assert.equal(
+    (await pass()).blocked?.evidence,
+    'example-3 was made for "c", and spec.racks has that no more',
+  );
+  assert.match(cassandraSpec.safeParse({ racks: racksOf('ab') }).error?.message ?? '', /three at least/);
+});

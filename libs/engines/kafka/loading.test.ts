@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Engine } from '../../engine/contract.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import { resourceTypes } from '../../kube/object.ts';
+import { formatOrigin, originAnnotation } from '../../members/backup/origin.ts';
+import { simulatedNode } from '../../members/simulate/node.ts';
+import { storyWith } from '../../members/testing/story.ts';
+import { kafkaBy } from './index.ts';
+import { kafkaLikeness } from './likeness.ts';
+import { kafkaResource, kafkaSpec } from './resource.ts';
+
+const origin = formatOrigin({
+  ...{ to: { s3: { bucket: 'backups' } }, folder: 'monday', isEncrypted: false },
+  ...{ restore: 'uid', askedAtMs: 0, image: 'quorate' },
+});
+
+test('no client is led to a restored cluster before all of its backup is there, whatever becomes of the pod that brings it', async () => {
+  const likeness = kafkaLikeness(() => node.disks());
+  const node = simulatedNode('kafka', likeness);
+  const { until, settle, pods } = storyWith(kafkaBy(likeness.connect) as Engine, node, kafkaSpec.parse({}));
+  for (const { metadata } of node.kube.kept(resourceTypeOf(kafkaResource)))
+    metadata.annotations = { [originAnnotation]: origin };
+  const loader = () => pods().find(({ metadata }) => metadata.name.includes('-load-'));
+  const isOpen = () =>
+    node.kube
+      .kept(resourceTypes.service)
+      .some(
+        ({ metadata, spec }) =>
+          metadata.name === 'example-client' && JSON.stringify(spec).includes('selector'),
+      );
+  async function ends(phase: string, words: object): Promise<void> {
+    await until(
+      'a pod brings it',
+      () =>
+        loader()?.metadata.deletionTimestamp === undefined &&
+        JSON.stringify(loader()?.['status'] ?? {}).includes('Running'),
+    );
+    assert.equal(isOpen(), false);
+    const terminated = { message: JSON.stringify(words), finishedAt: new Date(node.nowMs()).toISOString() };
+    Object.assign(loader()?.['status'] ?? {}, { phase, containerStatuses: [{ state: { terminated } }] });
+  }
+
+  await ends('Failed', { code: 'KAFKA_UNREACHABLE', message: 'no answer', retryable: true });
+  await ends('Failed', { code: 'BACKUP_DAMAGED', message: 'its checksum differs', retryable: false });
+  const { blocked, status } = await until('a person is asked', (plan) => plan.blocked !== undefined);
+  assert.match(blocked?.evidence ?? '', /its checksum differs$/);
+  assert.partialDeepStrictEqual(status?.conditions, [{ type: 'Available', status: 'False' }]);
+  node.kube.remove(resourceTypes.pod, loader() ?? assert.fail());
+  await ends('Succeeded', { isWhole: true });
+  await settle();
+  assert.deepEqual([isOpen(), loader()], [true, undefined]);
+});

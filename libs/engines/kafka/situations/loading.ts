@@ -1,0 +1,103 @@
+import { labelsOf, type Step } from '../../../engine/contract.ts';
+import { digest } from '../../../engine/digest.ts';
+import type { FillJob } from '../../../members/backup/job.ts';
+import type { Origin } from '../../../members/backup/origin.ts';
+import { jobPod, sourceOf } from '../../../members/backup/pod.ts';
+import { type ClusterName, memberHost } from '../../../members/names.ts';
+import { ownerReference } from '../../../members/objects/owned.ts';
+import { deletePod } from '../../../members/restore/verify.ts';
+import { servesIn } from '../../../members/serving.ts';
+import type { CreateObject } from '../../../members/steps/objects.ts';
+import { certificateFiles, clientFiles } from '../../../members/tls.ts';
+import type { Situation } from '../../../members/world.ts';
+import { brokersIn, type World } from '../overview.ts';
+
+/**
+ * Only the controllers can say where a partition is, so no member can begin with files of a backup. All begin empty, and a pod brings
+ * the backup in as a client would. The cluster has formed when that is done, and no service leads clients there before.
+ */
+
+/** By which such pods are found. They are no members. */
+export const loaderKey = ({ namespace, name }: ClusterName) => ({
+  engine: 'load',
+  namespace,
+  name,
+});
+
+/** How long to wait after a failure, in milliseconds. */
+const pauseMs = 10_000;
+
+/** What a pod has done counts for these very members. Their numbers are never given again. */
+const loaderName = ({ cluster, notes }: World): string =>
+  `${cluster.name}-load-${digest([cluster.uid, notes?.lastNumber]).slice(0, 8)}`;
+
+export const loading: Situation<World> = {
+  reason: 'Loading',
+  decide(world) {
+    const { resource, notes, facts, pods, nowMs } = world;
+    const { origin } = resource;
+    if (!origin || origin === 'damaged' || !notes || notes.formed) return undefined;
+    if (pods.filter((pod) => servesIn(world, pod)).length < notes.seeds) return undefined;
+    const { loaders } = facts;
+    const waits = { requeueAfterMs: 1000 };
+    if (!loaders?.ok) return { message: 'the pod that brings the backup cannot be read', ...waits };
+    const pod = loaders.value.find(({ name }) => name === loaderName(world));
+    if (pod?.isVerified) return undefined;
+    const message = `pod ${loaderName(world)}: brings the backup in ${origin.folder}`;
+    if (!pod) return { message, steps: [createLoader(world, origin, message)], ...waits };
+    if (!['Succeeded', 'Failed'].includes(pod.phase))
+      return { message: pod.trouble ? `${message}: ${pod.trouble}` : message, about: [pod.name], ...waits };
+    const evidence = `pod ${pod.name}: ${pod.failed?.message ?? 'ended without a word'}`;
+    if (pod.failed?.retryable === false) {
+      const rule = 'a cluster that is to begin with a backup never begins without it';
+      const action = `mend that, and kubectl delete pod ${pod.name}; or restore another backup`;
+      return { message: evidence, blocked: { rule, evidence, action }, requeueAfterMs: pauseMs };
+    }
+    const isTime = (pod.endedAtMs ?? 0) + pauseMs <= nowMs && !pod.deleting;
+    return {
+      message: evidence,
+      steps: isTime ? [deletePod(pod, 'the backup is brought anew')] : [],
+      ...waits,
+    };
+  },
+};
+
+/** One for members of before must not write to the present ones. Before the cluster has formed, that of now stays as its witness. */
+export const loaderLeft: Situation<World> = {
+  reason: 'LoaderLeft',
+  decide(world) {
+    const { facts, notes } = world;
+    const left = (facts.loaders?.ok ? facts.loaders.value : []).filter(
+      ({ name, deleting }) => !deleting && (notes?.formed || name !== loaderName(world)),
+    );
+    const why = 'it has no backup to bring any more';
+    if (left.length === 0) return undefined;
+    return {
+      message: `pod ${left[0]?.name}: ${why}`,
+      steps: left.map((pod) => deletePod(pod, why)),
+      requeueAfterMs: 200,
+    };
+  },
+};
+
+function createLoader(world: World, origin: Origin, why: string): Step {
+  const { rules, cluster, template, pods } = world;
+  const tls = clientFiles(pods, template.tls?.clients?.own);
+  const job: FillJob = {
+    ...{ ...sourceOf(origin), engine: rules.name },
+    hosts: brokersIn(world).map((number) => memberHost(cluster, number)),
+    // Its text must not depend on the order of what was read.
+    ...(tls && { tls: certificateFiles.parse(tls) }),
+  };
+  const name = loaderName(world);
+  const object = jobPod({
+    ...{ image: origin.image, command: 'fill', job, place: origin, clusterName: cluster.name },
+    imagePullSecrets: template.pod.imagePullSecrets,
+    metadata: {
+      ...{ name, namespace: cluster.namespace, labels: labelsOf(loaderKey(cluster)) },
+      ownerReferences: [ownerReference(rules, cluster)],
+    },
+  });
+  const args: CreateObject = { type: 'pod', object };
+  return { step: 'createPod', subject: name, why, args };
+}

@@ -1,0 +1,32 @@
+import { groupOf } from '../groups.ts';
+import { memberNumber } from '../names.ts';
+import { type Situation, wantedNames } from '../world.ts';
+
+/**
+ * The spec has no group for members that are there. Their data is that of their group, so they can join no other. `path`: where the
+ * spec has its groups.
+ */
+export const groupsChanged = (path: string): Situation => ({
+  reason: 'GroupsChanged',
+  decide(world) {
+    const { template, cluster } = world;
+    const known: (string | undefined)[] = template.groups ? Object.keys(template.groups.own) : [undefined];
+    const strays = wantedNames(world)
+      .map((name) => ({ name, group: groupOf(world, memberNumber(cluster.name, name) ?? 0) }))
+      .filter(({ group }) => !known.includes(group));
+    const [stray] = strays;
+    if (!stray) return undefined;
+    const { name, group } = stray;
+    const evidence = `${name} was made ${group === undefined ? `without ${path}` : `for "${group}", and ${path} has that no more`}`;
+    return {
+      message: evidence,
+      about: strays.map((each) => each.name),
+      blocked: {
+        rule: 'a member stays in the group that it was made for',
+        evidence,
+        action: `put ${path} back as it was. For other groups, restore a backup into a new cluster`,
+      },
+      requeueAfterMs: 10_000,
+    };
+  },
+});

@@ -1,0 +1,311 @@
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { after, describe, type TestContext } from 'node:test';
+import * as kafka from '@platformatic/kafka';
+import { ports } from '../../libs/engines/kafka/begin.ts';
+import { tlsOptions } from '../../libs/engines/kafka/connection.ts';
+import { isRefusal } from '../../libs/engines/kafka/refusals.ts';
+import { usersPort } from '../../libs/engines/kafka/users-listener.ts';
+import { labels } from '../../libs/kube/object.ts';
+import { entriesOf } from '../../libs/members/password.ts';
+import { until } from '../wait.ts';
+import { brokersFactOf, kafkaLife, membersOf, small } from './lives/kafka.ts';
+import { fetchFrom, leaderOf, openConnection, type Stream, startStream } from './lives/kafka-stream.ts';
+import { storyteller } from './lives/life.ts';
+import { watchedLife } from './lives/living.ts';
+import { conditionOf, openOwnStage } from './stage.ts';
+
+/** What the life of Kafka does not tell. `MIB=2048` moves that much in place of 64, and prints how long producers had to wait. */
+
+const { stack, ...seen } = await openOwnStage();
+const { stage, watched } = seen;
+const mib = Number(process.env['MIB'] ?? 64);
+
+/** Tries until it is done: leaders and coordinators come a moment after their topics. */
+const once = <Answer>(what: string, work: () => Promise<Answer>) =>
+  until(
+    what,
+    () =>
+      work().then(
+        (answer) => ({ answer }),
+        () => undefined,
+      ),
+    120_000,
+  ).then(({ answer }) => answer, work);
+
+describe('controllers with pods of their own, and partitions that move', () => {
+  const name = 'apart';
+  const cluster = watchedLife(seen, name, kafkaLife);
+  const { apply, patch, rests, pods, resource } = cluster;
+  const inGroup = (group: string) =>
+    pods().filter(({ metadata }) => metadata.labels?.[labels.group] === group);
+  const reach = {
+    members: () => membersOf(inGroup('broker')),
+    open: (host: string) => openConnection(host, ports.client),
+  };
+  const told = () => brokersFactOf(cluster);
+  const [topic, partitions] = ['bulk', 16];
+  let stream: Stream | undefined;
+  after(() => stream?.stop());
+  const goesOn = async (t: TestContext) => {
+    const { messages, pauseMs } = (await stream?.verify()) ?? assert.fail();
+    t.diagnostic(
+      `${messages} messages so far; the longest pause of a producer: ${(pauseMs / 1000).toFixed(1)} s`,
+    );
+  };
+  const eachPartition = async (
+    work: (leader: ReturnType<typeof leaderOf>, partition: number) => Promise<void>,
+  ) => {
+    for (let partition = 0; partition < partitions; partition++) {
+      const leader = leaderOf(reach, topic, partition);
+      await work(leader, partition).finally(leader.close);
+    }
+  };
+  const value = randomBytes(2 ** 19);
+  const count = (mib * 2) / partitions;
+  const tell = storyteller();
+
+  tell('each group has its own volumes and budget, and clients come to brokers alone', async (t) => {
+    const topics = [
+      { name: topic, partitions },
+      { name: 'stream', partitions: 6 },
+    ];
+    await apply({ ...small, members: 3, controllers: { storage: { size: '256Mi' } }, topics });
+    await rests(6);
+    const sizes = cluster.claims().map(({ spec }) => JSON.stringify(spec).match(/\d+[MG]i/)?.[0]);
+    assert.deepEqual(sizes, ['256Mi', '256Mi', '256Mi', '1Gi', '1Gi', '1Gi']);
+    const budgets = await stage.kubectl(
+      'get',
+      'pdb',
+      '-o',
+      'jsonpath={range .items[*]}{.metadata.name}={.spec.minAvailable} {end}',
+    );
+    assert.deepEqual(budgets.trim().split(' '), ['apart-broker=2', 'apart-controller=2']);
+    const { spec } = (await stage.get('service', `${name}-client`)) ?? assert.fail();
+    assert.partialDeepStrictEqual(spec, { selector: { [labels.group]: 'broker' } });
+    await eachPartition(async (leader, partition) => {
+      for (let sent = 0; sent < count; sent++)
+        await once('it is sent', () =>
+          leader.ask((connection) =>
+            kafka.produceV9.api.async(connection, -1, 5000, [{ topic, partition, value }]),
+          ),
+        );
+    });
+    stream = startStream(reach, 'stream', 6);
+    await goesOn(t);
+  });
+
+  tell('the controller that leads is lost with its disk: another one votes in its place', async (t) => {
+    const lost = cluster.leader();
+    await cluster.loses(`pvc/${lost}`, `pod/${lost}`);
+    await rests(6);
+    assert.equal(inGroup('controller').at(-1)?.metadata.name, 'apart-7');
+    await goesOn(t);
+  });
+
+  tell('partitions move within their limit, tell how far they are, and can be paused', async (t) => {
+    await patch({ members: 5, moveRate: '10Ki' });
+    const progress = () => conditionOf(resource(), 'Scaling')?.message ?? '';
+    await cluster.until(
+      'they are on their way',
+      () => /^\d+ partitions are on their way/.test(progress()) && told()?.rate === 10_240,
+    );
+    await patch({ moveRate: '0' });
+    await cluster.until(
+      'that is paused',
+      () => watched.decisions(name).at(-1)?.plan?.reason === 'MovesPaused',
+    );
+    assert.partialDeepStrictEqual(told(), { rate: null, partitions: { moving: 0 } });
+    await goesOn(t);
+  });
+
+  tell(`${mib} MiB are spread over five brokers, while all workers are killed`, async (t) => {
+    await patch({ moveRate: '10Ki' });
+    await cluster.until('they are on their way again', () => (told()?.partitions.moving ?? 0) > 0);
+    const workers = stack.processes.filter((each) => each.name.startsWith('worker'));
+    for (const worker of workers) worker.kill('SIGKILL');
+    await patch({ moveRate: '50Mi' });
+    await rests(8);
+    const { copies = {} } = told()?.partitions ?? {};
+    assert.equal(Object.values(copies).filter((each) => each >= 11).length, 5, JSON.stringify(copies));
+    assert.equal(told()?.rate, null);
+    await goesOn(t);
+  });
+
+  tell('two brokers are emptied before they leave, and all messages are there', async (t) => {
+    await patch({ members: 3 });
+    await rests(6);
+    assert.deepEqual(
+      inGroup('broker').map(({ metadata }) => metadata.name),
+      ['apart-4', 'apart-5', 'apart-6'],
+    );
+    await goesOn(t);
+    await stream?.stop();
+    await eachPartition(async (leader, partition) => {
+      for (let read = 0; read < count; ) {
+        const { messages } = await once('it is read', () =>
+          leader.ask((connection) => fetchFrom(connection, topic, partition, BigInt(read))),
+        );
+        assert.ok(
+          messages.length > 0 && messages.every((each) => each.value?.equals(value)),
+          `${topic}-${partition} at ${read}`,
+        );
+        read += messages.length;
+      }
+    });
+    await stage.kubectl('delete', 'kafka', name, '--wait=false');
+    await stage.kubectl(
+      'delete',
+      'pods',
+      '-l',
+      `${labels.cluster}=${name}`,
+      '--grace-period=1',
+      '--wait=false',
+    );
+  });
+});
+
+describe('a backup of a cluster with TLS and users', () => {
+  const [cluster, again] = [watchedLife(seen, 'kept', kafkaLife), watchedLife(seen, 'again', kafkaLife)];
+  const topic = 'orders';
+  const own = (kind: string, spec: object) =>
+    stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: 'kept' }, spec });
+
+  /** On a connection to the one broker, as `app` or as this user. */
+  async function at<Answer>(
+    { name, pods }: typeof cluster,
+    use: (connection: kafka.Connection) => Promise<Answer>,
+    user?: object,
+  ): Promise<Answer> {
+    const {
+      'ca.crt': authority = '',
+      username,
+      password,
+    } = entriesOf(await stage.get('secret', `${name}-app`));
+    const tls = tlsOptions({ authority, name: `${name}-client.${stage.namespace}.svc` });
+    const sasl = { mechanism: 'SCRAM-SHA-512', username, password, ...user };
+    const connection = await openConnection([...membersOf(pods()).values()].at(-1) ?? '', usersPort, {
+      ...tls,
+      sasl,
+    });
+    return use(connection).finally(() => connection.socket?.destroy());
+  }
+  const ask = <Answer>(use: (connection: kafka.Connection) => Promise<Answer>, of = cluster) =>
+    once('Kafka answers', () => at(of, use));
+  const record = (key: string, more: object = {}) => ({
+    topic,
+    key: Buffer.from(key),
+    value: Buffer.from(`of ${key}`),
+    ...more,
+  });
+  const shop = { username: 'shop', password: 'That of the shop' };
+  const tell = storyteller();
+
+  tell('a user may do what the spec says, and nothing else', async () => {
+    await stage.apply({
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: 'shop' },
+      stringData: { password: shop.password },
+    });
+    const users = [{ name: 'shop', secret: 'shop', reads: [topic] }];
+    await cluster.apply({ ...small, members: 1, controllers: { members: 1 }, tls: {}, users });
+    await cluster.rests(2);
+    const configs = [{ name: 'retention.ms', value: '-1' }];
+    const made = { name: topic, numPartitions: 2, replicationFactor: 1, assignments: [], configs };
+    await ask((connection) => kafka.createTopicsV7.api.async(connection, [made], 5000, false));
+    await once('shop reads', () => at(cluster, (connection) => fetchFrom(connection, topic, 0, 0n), shop));
+    const writing = at(
+      cluster,
+      (connection) => kafka.produceV9.api.async(connection, -1, 5000, [record('no')]),
+      shop,
+    );
+    await assert.rejects(writing, (error) => isRefusal(error, 'TOPIC_AUTHORIZATION_FAILED'));
+    await assert.rejects(
+      at(cluster, async () => undefined, { ...shop, password: 'another' }),
+      (error: Error) => /SASL authentication failed/.test(String(error.cause)),
+    );
+  });
+
+  tell('it has what consumers get, the settings of topics, and how far each group was', async () => {
+    const headers = new Map([[Buffer.from('trace'), Buffer.from('7')]]);
+    const first = [
+      record('old'),
+      record('a', { headers, timestamp: 1_000_000n }),
+      record('b', { value: null }),
+    ];
+    await ask((connection) => kafka.produceV9.api.async(connection, -1, 5000, first, { compression: 'lz4' }));
+    for (const [transactionalId, isCommitted] of [
+      ['aborted', false],
+      ['committed', true],
+    ] as const) {
+      await ask((connection) => kafka.findCoordinatorV4.api.async(connection, 1, [transactionalId]));
+      const { producerId, producerEpoch } = await ask((connection) =>
+        kafka.initProducerIdV4.api.async(connection, transactionalId, 120_000, -1n, -1),
+      );
+      const producer = { transactionalId, producerId, producerEpoch };
+      const added = [{ ...producer, verifyOnly: false, topics: [{ name: topic, partitions: [0] }] }];
+      await ask((connection) => kafka.addPartitionsToTxnV3.api.async(connection, added));
+      await ask((connection) =>
+        kafka.produceV9.api.async(connection, -1, 5000, [record(transactionalId)], producer),
+      );
+      await ask((connection) =>
+        kafka.endTxnV3.api.async(connection, transactionalId, producerId, producerEpoch, isCommitted),
+      );
+    }
+    const ofFirst = <Rest>(rest: Rest) => [{ name: topic, partitions: [{ partitionIndex: 0, ...rest }] }];
+    await ask((connection) => kafka.deleteRecordsV2.api.async(connection, ofFirst({ offset: 1n }), 5000));
+    await ask((connection) => kafka.findCoordinatorV4.api.async(connection, 0, ['mail']));
+    // It has read "old", "a" and "b", and passed what was aborted.
+    const position = ofFirst({ committedOffset: 4n, committedLeaderEpoch: -1 });
+    await ask((connection) => kafka.offsetCommitV8.api.async(connection, 'mail', -1, '', null, position));
+
+    await stage.apply({
+      ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+    });
+    await own('Backup', { cluster: { kind: 'Kafka', name: 'kept' }, to: { claim: { name: 'backups' } } });
+    await own('Restore', {
+      backup: 'kept',
+      cluster: { name: 'again', spec: { version: kafkaLife.upgrade.version } },
+    });
+    await again.rests(2);
+
+    const { messages } = await ask((connection) => fetchFrom(connection, topic, 0, 0n), again);
+    assert.deepEqual(
+      messages.map(({ offset, key, value }) => `${offset} ${key}=${value}`),
+      ['0 a=of a', '1 b=null', '2 committed=of committed'],
+    );
+    assert.deepEqual([messages[0]?.timestamp, messages[0]?.headers.join()], [1_000_000n, 'trace,7']);
+    const { groups } = await ask(
+      (connection) =>
+        kafka.offsetFetchV8.api.async(
+          connection,
+          [{ groupId: 'mail', memberEpoch: -1, topics: null }],
+          false,
+        ),
+      again,
+    );
+    assert.partialDeepStrictEqual(groups[0]?.topics, ofFirst({ committedOffset: 2n }));
+    const { results } = await ask(
+      (connection) =>
+        kafka.describeConfigsV4.api.async(connection, [{ resourceType: 2, resourceName: topic }]),
+      again,
+    );
+    const set = results[0]?.configs.filter(({ configSource }) => configSource === 1);
+    assert.deepEqual(
+      set?.map((each) => `${each.name}=${each.value}`),
+      ['retention.ms=-1'],
+    );
+  });
+
+  tell('controllers and brokers of their own are upgraded', async () => {
+    await cluster.patch({ ...kafkaLife.upgrade.spec, featuresAfter: 0 });
+    await cluster.until('its features are used', () =>
+      /"features":"4\./.test(cluster.resource()?.metadata.annotations?.['quorate.io/notes'] ?? ''),
+    );
+    await cluster.rests(2);
+    const { messages } = await ask((connection) => fetchFrom(connection, topic, 0, 1n));
+    assert.equal(String(messages[0]?.key), 'a');
+  });
+});
