@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after, describe, type TestContext } from 'node:test';
 import * as kafka from '@platformatic/kafka';
-import { ports } from '../../libs/engines/kafka/begin.ts';
+import { generateX25519Identity } from 'age-encryption';
+import { ports, tlsPorts } from '../../libs/engines/kafka/begin.ts';
 import { tlsOptions } from '../../libs/engines/kafka/connection.ts';
 import { isRefusal } from '../../libs/engines/kafka/refusals.ts';
 import { usersPort } from '../../libs/engines/kafka/users-listener.ts';
@@ -230,9 +231,9 @@ describe('a backup of a cluster with TLS and users', () => {
   tell('it has what consumers get, the settings of topics, and how far each group was', async () => {
     const headers = new Map([[Buffer.from('trace'), Buffer.from('7')]]);
     const first = [
-      record('old'),
+      record('old', { timestamp: 1_000_000n }),
       record('a', { headers, timestamp: 1_000_000n }),
-      record('b', { value: null }),
+      record('b', { value: null, timestamp: 1_000_001n }),
     ];
     await ask((connection) => kafka.produceV9.api.async(connection, -1, 5000, first, { compression: 'lz4' }));
     for (const [transactionalId, isCommitted] of [
@@ -264,17 +265,55 @@ describe('a backup of a cluster with TLS and users', () => {
       ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
       spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
     });
-    await own('Backup', { cluster: { kind: 'Kafka', name: 'kept' }, to: { claim: { name: 'backups' } } });
-    await own('Restore', {
-      backup: 'kept',
-      cluster: { name: 'again', spec: { version: kafkaLife.upgrade.version } },
+    const key = {
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: 'key' },
+      stringData: { key: await generateX25519Identity() },
+    };
+    await stage.apply(key);
+    const place = { to: { claim: { name: 'backups' } }, encryption: { secret: 'key' } };
+    await own('Backup', { cluster: { kind: 'Kafka', name: 'kept' }, ...place });
+    await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/kept', '--timeout=280s');
+
+    // Without its key, the pod that brings it waits. Meanwhile the topic gets what an attempt that broke off would have left.
+    await stage.kubectl('delete', 'secret', 'key');
+    const spec = { version: kafkaLife.upgrade.version };
+    await own('Restore', { backup: 'kept', cluster: { name: 'again', spec } });
+    await again.until(
+      'its members serve',
+      () => watched.decisions('again').at(-1)?.plan?.reason === 'Loading',
+    );
+    const {
+      'ca.crt': authority = '',
+      'tls.crt': cert = '',
+      'tls.key': its = '',
+    } = entriesOf(await stage.get('secret', 'again-tls'));
+    const asMember = tlsOptions({
+      authority,
+      name: `again-client.${stage.namespace}.svc`,
+      pair: { cert, key: its },
     });
+    const direct = await openConnection(
+      [...membersOf(again.pods()).values()].at(-1) ?? '',
+      tlsPorts.client,
+      asMember,
+    );
+    const left = { name: topic, numPartitions: 2, replicationFactor: 1, assignments: [], configs: [] };
+    await kafka.createTopicsV7.api.async(direct, [left], 5000, false);
+    await once('it is left', () => kafka.produceV9.api.async(direct, -1, 5000, [record('left')]));
+    direct.socket?.destroy();
+    await stage.apply(key);
     await again.rests(2);
 
-    const { messages } = await ask((connection) => fetchFrom(connection, topic, 0, 0n), again);
+    const { messages } = await ask((connection) => fetchFrom(connection, topic, 0, 1n), again);
+    await assert.rejects(
+      at(again, (connection) => fetchFrom(connection, topic, 0, 0n)),
+      (error) => isRefusal(error, 'OFFSET_OUT_OF_RANGE'),
+    );
     assert.deepEqual(
       messages.map(({ offset, key, value }) => `${offset} ${key}=${value}`),
-      ['0 a=of a', '1 b=null', '2 committed=of committed'],
+      ['1 a=of a', '2 b=null', '3 committed=of committed'],
     );
     assert.deepEqual([messages[0]?.timestamp, messages[0]?.headers.join()], [1_000_000n, 'trace,7']);
     const { groups } = await ask(
@@ -286,7 +325,7 @@ describe('a backup of a cluster with TLS and users', () => {
         ),
       again,
     );
-    assert.partialDeepStrictEqual(groups[0]?.topics, ofFirst({ committedOffset: 2n }));
+    assert.partialDeepStrictEqual(groups[0]?.topics, ofFirst({ committedOffset: 3n }));
     const { results } = await ask(
       (connection) =>
         kafka.describeConfigsV4.api.async(connection, [{ resourceType: 2, resourceName: topic }]),

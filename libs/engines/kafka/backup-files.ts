@@ -1,19 +1,18 @@
 import { z } from 'zod';
 
 /**
- * The files of a backup of Kafka, in their order: which topics there are, the messages of each, and how far each consumer group was.
- * The messages of a partition count from 0 there, without gaps.
+ * The files of a backup of Kafka: the messages of each topic, which topics there are, and how far each consumer group was.
+ * Messages have no offsets there.
  */
 
 export const topicsFile = 'topics.json';
 export const groupsFile = 'groups.json';
 
-/** The name of a topic may be too long for that of a file. */
-export const messagesFile = (place: number): string => `topic-${place}.batches`;
-
 export const keptTopics = z.array(
   z.object({
     ...{ name: z.string(), partitions: z.number().int(), copies: z.number().int() },
+    /** Has its messages. The name of a topic may be too long for that of a file. */
+    file: z.string(),
     /** What was set for this topic alone. */
     config: z.record(z.string(), z.string()),
   }),

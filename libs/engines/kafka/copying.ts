@@ -6,28 +6,31 @@ import {
   groupsFile,
   type KeptPosition,
   type KeptTopic,
-  messagesFile,
+  keptPositions,
+  keptTopics,
   topicsFile,
 } from './backup-files.ts';
 import { type Brokers, ends, offsetAt, openBrokers } from './brokers.ts';
-import { loadKafka } from './connection.ts';
+import { loadKafka, type Use } from './connection.ts';
 import { kafkaError } from './errors.ts';
 import { fill } from './fill.ts';
-import { type Message, messagesIn } from './messages.ts';
+import { batchOf, inBatches, type Message, messagesIn } from './messages.ts';
 import { featuresOf } from './questions.ts';
 import { isRefusal } from './refusals.ts';
 import { metadataVersion } from './said.ts';
 import { copiesFor } from './settings.ts';
 import { ofTopic } from './topic-requests.ts';
 
-/** So much is asked for at once, and so much becomes one batch, in bytes. */
-const [fetchBytes, batchBytes] = [1 << 20, 1 << 18];
+/** So much is asked for at once, in bytes. */
+const fetchBytes = 1 << 20;
 
 /** So long a transaction may hold up a partition, in milliseconds. Kafka ends one after 15 minutes by default. */
 const longestHoldMs = 20 * 60_000;
 
 /** Numbers of Kafka's protocol. */
 const [readCommitted, setForTopic] = [1, 1];
+
+type Topic = KeptTopic & { isCompacted: boolean; isDeleted?: true };
 
 /** How far a consumer group is in a partition. `read` counts up while that is copied. */
 type Position = KeptPosition & { offset: bigint };
@@ -48,43 +51,32 @@ export const copying: Copying = {
       const topics = await topicsOf(brokers);
       const { known } = await brokers.atAny(featuresOf);
       const level = known.find(({ name }) => name === metadataVersion)?.maxVersion;
-      const parts = [part(topicsFile, () => [Buffer.from(JSON.stringify(topics))])];
-      for (const [place, { name, partitions }] of topics.entries()) {
-        const lasts: (bigint | undefined)[] = [];
-        for (let index = 0; index < partitions; index++)
-          lasts.push(await brokers.whileThere(name, index, offsetAt(name, index, ends.last)));
-        const content = async function* () {
-          const own = openBrokers(kafka, hosts, access);
-          try {
-            for (const [index, end = 0n] of lasts.entries()) {
-              const readers = positions.filter(
-                ({ topic, partition }) => topic === name && partition === index,
-              );
-              for await (const some of inBatches(messagesOf(own, name, index, end))) {
-                for (const reader of readers)
-                  reader.read += some.filter(({ offset }) => offset < reader.offset).length;
-                yield formatFrame({ partition: index, count: some.length, batch: batchOf(kafka, some) });
-              }
-            }
-          } finally {
-            own.close();
-          }
-        };
-        parts.push({ ...part(messagesFile(place), content), mayBeEmpty: true });
+      const files: CopyPart[] = [];
+      for (const topic of topics) {
+        const lasts: bigint[] = [];
+        for (let index = 0; index < topic.partitions; index++)
+          lasts.push((await askAbout(brokers, topic, index, offsetAt(topic.name, index, ends.last))) ?? 0n);
+        const readers = positions.filter((each) => each.topic === topic.name);
+        const content = () => framesOf(openBrokers(kafka, hosts, access), topic, lasts, readers);
+        files.push({ ...part(topic.file, content), mayBeEmpty: true });
       }
-      const kept = () =>
-        positions
-          .filter(({ topic, partition }) =>
-            topics.some(({ name, partitions }) => name === topic && partition < partitions),
-          )
-          .map(({ offset: _, ...position }) => position);
+      // These two are written last: they tell what was copied.
+      const whole = () => topics.filter(({ isDeleted }) => !isDeleted);
+      const isCopied = ({ topic, partition }: Position) =>
+        whole().some(({ name, partitions }) => name === topic && partition < partitions);
+      const asJson = (name: string, value: () => unknown) =>
+        part(name, () => [Buffer.from(JSON.stringify(value()))]);
       return {
         ...{ version: `${metadataVersion} ${level}`, from: 'the leaders of its partitions' },
-        parts: [...parts, part(groupsFile, () => [Buffer.from(JSON.stringify(kept()))])],
+        parts: [
+          ...files,
+          asJson(topicsFile, () => keptTopics.parse(whole())),
+          asJson(groupsFile, () => keptPositions.parse(positions.filter(isCopied))),
+        ],
         // Not the messages: those that are old by then end in a restored cluster, too.
         counts: async () => ({
-          topics: topics.length,
-          partitions: topics.reduce((sum, { partitions }) => sum + partitions, 0),
+          topics: whole().length,
+          partitions: whole().reduce((sum, { partitions }) => sum + partitions, 0),
         }),
       };
     } finally {
@@ -100,125 +92,143 @@ const part = (name: string, content: () => Iterable<Buffer> | AsyncIterable<Buff
   open: () => Readable.from(content(), { objectMode: false }),
 });
 
-async function topicsOf(brokers: Brokers): Promise<KeptTopic[]> {
-  return brokers.atAny(async (connection, kafka) => {
-    const { topics } = await kafka.metadataV12.api.async(connection, null, false, false);
-    const ofUsers = topics.filter(({ isInternal }) => !isInternal);
+/** It is refused while any partition has no leader. */
+const readTopics: Use<Kafka.metadataV12.MetadataResponseTopic[]> = async (connection, kafka) =>
+  (await kafka.metadataV12.api.async(connection, null, false, false)).topics;
+
+const topicsOf = (brokers: Brokers): Promise<Topic[]> =>
+  brokers.atAny(async (connection, kafka) => {
+    const ofUsers = (await readTopics(connection, kafka)).filter(({ isInternal }) => !isInternal);
     const asked = ofUsers.map(({ name }) => ({
       resourceType: ofTopic,
       resourceName: name ?? '',
       configurationKeys: null,
     }));
     const { results } = await kafka.describeConfigsV4.api.async(connection, asked, false, false);
-    return ofUsers
-      .map(({ name, partitions }): KeptTopic => {
-        const own = results
-          .find(({ resourceName }) => resourceName === name)
-          // Limits for moves name members of this cluster.
-          ?.configs.filter(
-            (each) => each.configSource === setForTopic && !each.name.endsWith('.throttled.replicas'),
-          );
-        return {
-          ...{ name: name ?? '', partitions: partitions.length },
-          // One that moves has more for a while.
-          copies: Math.min(...partitions.map(({ replicaNodes }) => replicaNodes.length)),
-          config: Object.fromEntries((own ?? []).map((each) => [each.name, each.value ?? ''])),
-        };
-      })
-      .sort((a, b) => (a.name < b.name ? -1 : 1));
-  });
-}
-
-async function positionsOf(brokers: Brokers): Promise<Position[]> {
-  const told = await brokers.atEach(async (connection, kafka) => {
-    const { groups } = await kafka.listGroupsV4.api.async(connection, [], []);
-    // Share groups have no offsets.
-    const asked = groups.flatMap(({ groupId, protocolType }) =>
-      protocolType === 'share' ? [] : { groupId, memberEpoch: -1, topics: null },
-    );
-    return asked.length === 0 ? [] : (await kafka.offsetFetchV8.api.async(connection, asked, false)).groups;
-  });
-  return told
-    .flat()
-    .flatMap(({ groupId: group, topics }) =>
-      topics.flatMap(({ name: topic, partitions }) =>
-        partitions.flatMap(({ partitionIndex: partition, committedOffset: offset, metadata = null }) =>
-          offset < 0n ? [] : { group, topic, partition, offset, metadata, read: 0 },
+    return ofUsers.map(({ name, partitions }, place): Topic => {
+      const { configs = [] } = results.find(({ resourceName }) => resourceName === name) ?? {};
+      // Limits for moves name members of this cluster.
+      const own = configs.filter(
+        (each) => each.configSource === setForTopic && !each.name.endsWith('.throttled.replicas'),
+      );
+      return {
+        ...{ name: name ?? '', partitions: partitions.length, file: `topic-${place}.batches` },
+        // One that moves has more for a while.
+        copies: Math.min(...partitions.map(({ replicaNodes }) => replicaNodes.length)),
+        config: Object.fromEntries(own.map((each) => [each.name, each.value ?? ''])),
+        isCompacted: configs.some(
+          (each) => each.name === 'cleanup.policy' && each.value?.includes('compact'),
         ),
+      };
+    });
+  });
+
+const readPositions: Use<Position[]> = async (connection, kafka) => {
+  const { groups } = await kafka.listGroupsV4.api.async(connection, [], []);
+  // Share groups have no offsets.
+  const asked = groups.flatMap(({ groupId, protocolType }) =>
+    protocolType === 'share' ? [] : { groupId, memberEpoch: -1, topics: null },
+  );
+  const told =
+    asked.length === 0 ? [] : (await kafka.offsetFetchV8.api.async(connection, asked, false)).groups;
+  return told.flatMap(({ groupId: group, topics }) =>
+    topics.flatMap(({ name: topic, partitions }) =>
+      partitions.flatMap(({ partitionIndex: partition, committedOffset: offset, metadata = null }) =>
+        offset < 0n ? [] : { group, topic, partition, offset, metadata, read: 0 },
       ),
-    );
+    ),
+  );
+};
+
+/** Each broker tells of the groups whose partitions it leads. One that changes hands meanwhile would be told by nobody. */
+async function positionsOf(brokers: Brokers): Promise<Position[]> {
+  const epochs = async () => {
+    const ofGroups = (await brokers.atAny(readTopics)).find(({ name }) => name === '__consumer_offsets');
+    return (ofGroups?.partitions ?? []).reduce((sum, { leaderEpoch }) => sum + leaderEpoch, 0);
+  };
+  for (let attempts = 0; attempts < 20; attempts++) {
+    const before = await epochs();
+    const positions = await brokers.atEach(readPositions);
+    if (before === (await epochs())) return positions.flat();
+  }
+  throw kafkaError('KAFKA_REFUSED', 'consumer groups keep changing their brokers');
 }
 
-/** All that a partition has before this offset. What a transaction has written there is waited for until that has ended. */
+/** `undefined` where the topic has been deleted. It is left out of the backup then. */
+async function askAbout<Value>(
+  brokers: Brokers,
+  topic: Topic,
+  index: number,
+  use: Use<Value>,
+): Promise<Value | undefined> {
+  const answer = await brokers.whileThere(topic.name, index, use);
+  if (answer === undefined) topic.isDeleted = true;
+  return answer;
+}
+
+/** The file of a topic. `lasts`: where each of its partitions ended when the backup began. */
+async function* framesOf(
+  brokers: Brokers,
+  topic: Topic,
+  lasts: bigint[],
+  readers: Position[],
+): AsyncGenerator<Buffer> {
+  const kafka = await loadKafka();
+  try {
+    for (const [partition, last] of lasts.entries())
+      for await (const some of inBatches(messagesOf(brokers, topic, partition, last))) {
+        for (const reader of readers.filter((each) => each.partition === partition))
+          reader.read += some.filter(({ offset }) => offset < reader.offset).length;
+        yield formatFrame({ partition, count: some.length, batch: batchOf(kafka, some) });
+      }
+  } finally {
+    brokers.close();
+  }
+}
+
+/**
+ * All that a partition has before the offset `last`. What a transaction has written there is waited for until that has ended. A compacted
+ * one is read until it has no more: a later value may have taken the place of one before `last`, and its key would be missing.
+ */
 async function* messagesOf(
   brokers: Brokers,
-  topic: string,
+  topic: Topic,
   index: number,
-  end: bigint,
+  last: bigint,
 ): AsyncGenerator<Message[]> {
-  const first = offsetAt(topic, index, ends.first);
-  let from = (await brokers.whileThere(topic, index, first)) ?? end;
+  const { name, isCompacted } = topic;
+  const first = offsetAt(name, index, ends.first);
+  let [from, end] = [(await askAbout(brokers, topic, index, first)) ?? last, last];
+  const fetch: Use<ReturnType<typeof messagesIn>> = async (connection, kafka) => {
+    const partition = { partition: index, currentLeaderEpoch: -1, lastFetchedEpoch: -1 };
+    // In this version of the protocol, the name counts as the id.
+    const asked = [
+      { topicId: name, partitions: [{ ...partition, fetchOffset: from, partitionMaxBytes: fetchBytes }] },
+    ];
+    const limits = [1000, 1, fetchBytes, readCommitted] as const;
+    try {
+      const { responses } = await kafka.fetchV12.api.async(connection, ...limits, 0, -1, asked, [], '');
+      const found = responses[0]?.partitions[0];
+      if (!found) return { messages: [], next: from };
+      if (isCompacted && found.lastStableOffset > end) end = found.lastStableOffset;
+      return messagesIn(found, from, end);
+    } catch (error) {
+      // They have become too old meanwhile.
+      const next = isRefusal(error, 'OFFSET_OUT_OF_RANGE') ? await first(connection, kafka) : from;
+      if (next <= from) throw error;
+      return { messages: [], next };
+    }
+  };
   for (let untilMs = performance.now() + longestHoldMs; from < end; ) {
-    const found = await brokers.whileThere(topic, index, async (connection, kafka) => {
-      const partition = { partition: index, currentLeaderEpoch: -1, lastFetchedEpoch: -1 };
-      // In this version of the protocol, the name counts as the id.
-      const asked = [
-        { topicId: topic, partitions: [{ ...partition, fetchOffset: from, partitionMaxBytes: fetchBytes }] },
-      ];
-      try {
-        const { responses } = await kafka.fetchV12.api.async(
-          connection,
-          1000,
-          1,
-          fetchBytes,
-          readCommitted,
-          0,
-          -1,
-          asked,
-          [],
-          '',
-        );
-        return messagesIn(responses[0]?.partitions[0] ?? { abortedTransactions: null }, from, end);
-      } catch (error) {
-        // They have become too old meanwhile.
-        const next = isRefusal(error, 'OFFSET_OUT_OF_RANGE') ? await first(connection, kafka) : from;
-        if (next <= from) throw error;
-        return { messages: [], next };
-      }
-    });
+    const found = await askAbout(brokers, topic, index, fetch);
     if (!found) return;
     yield found.messages;
     if (found.next > from) untilMs = performance.now() + longestHoldMs;
     if (performance.now() > untilMs)
       throw kafkaError(
         'KAFKA_REFUSED',
-        `${topic}-${index}: a transaction hangs at offset ${from}: see kafka-transactions.sh`,
+        `${name}-${index}: a transaction hangs at offset ${from}: see kafka-transactions.sh`,
       );
     from = found.next;
   }
-}
-
-async function* inBatches(fetched: AsyncIterable<Message[]>): AsyncGenerator<Message[]> {
-  let waiting: Message[] = [];
-  let bytes = 0;
-  for await (const messages of fetched)
-    for (const message of messages) {
-      waiting.push(message);
-      // With some for what stands around it.
-      bytes += [message.key, message.value, ...message.headers.flat()].reduce(
-        (sum, each) => sum + (each?.length ?? 0),
-        16,
-      );
-      if (bytes < batchBytes) continue;
-      yield waiting;
-      [waiting, bytes] = [[], 0];
-    }
-  if (waiting.length > 0) yield waiting;
-}
-
-/** Every client can read gzip. */
-function batchOf({ createRecordsBatch }: typeof Kafka, messages: Message[]): Buffer {
-  // The library writes what is `null` as that, whatever its types say.
-  const records = messages.map(({ headers, ...rest }) => ({ ...rest, topic: '', headers: new Map(headers) }));
-  return createRecordsBatch(records as Kafka.MessageRecord[], { compression: 'gzip' }).buffer;
 }

@@ -8,15 +8,15 @@ import {
   type KeptTopic,
   keptPositions,
   keptTopics,
-  messagesFile,
   topicsFile,
 } from './backup-files.ts';
 import { answerTimeoutMs, type Brokers, ends, offsetAt, openBrokers } from './brokers.ts';
 import { loadKafka } from './connection.ts';
 import { kafkaError } from './errors.ts';
+import { signed } from './messages.ts';
 import { isRefusal } from './refusals.ts';
 import { requestsOf } from './requests.ts';
-import { ofTopic } from './topic-requests.ts';
+import { ofTopic, settingsOf } from './topic-requests.ts';
 
 /** Brings a backup into a cluster that no client has come to yet. */
 
@@ -48,66 +48,111 @@ export async function fill(hosts: string[], parts: KeptPart[], access: Access): 
   const positions = keptPositions.parse(await contentOf(groupsFile));
   const brokers = openBrokers(await loadKafka(), hosts, access);
   try {
-    for (const [place, topic] of topics.entries()) {
-      await makeAnew(brokers, topic, hosts.length);
-      await partOf(messagesFile(place)).read((content) => send(brokers, topic, content));
-      const resources = [{ resourceType: ofTopic, resourceName: topic.name, configs: listOf(topic.config) }];
-      await brokers.atAny((connection, kafka) =>
-        kafka.alterConfigsV2.api.async(connection, resources, false),
-      );
+    const starts = new Map<string, bigint[]>();
+    for (const topic of topics) {
+      const firsts = await makeEmpty(brokers, topic, hosts.length);
+      starts.set(topic.name, firsts);
+      await partOf(topic.file).read((content) => send(brokers, topic.name, firsts, content));
+      await configure(brokers, topic.name, topic.config);
     }
     for (const [group, some] of Map.groupBy(positions, (each) => each.group))
-      await commit(brokers, group, some);
+      await commit(brokers, group, some, starts);
   } finally {
     brokers.close();
   }
 }
 
-/** An attempt before may have left a part of it. */
-async function makeAnew(
+/** Gives the topic these settings and no others. A newer version may not know all of them any more. */
+const configure = (brokers: Brokers, name: string, config: Record<string, string>) =>
+  brokers.atAny(async (connection, kafka) => {
+    const topic = { resourceType: ofTopic, resourceName: name };
+    const known = await settingsOf(connection, kafka, [{ ...topic, configurationKeys: null }]);
+    const configs = listOf(config).filter((each) => known.has(`${name} ${each.name}`));
+    await kafka.alterConfigsV2.api.async(connection, [{ ...topic, configs }], false);
+  });
+
+/**
+ * Answers the offset at which each partition begins. What an attempt before has left is cut off: the settings of a cluster may forbid to
+ * delete a topic.
+ */
+async function makeEmpty(
   brokers: Brokers,
   { name, partitions, copies }: KeptTopic,
   count: number,
-): Promise<void> {
-  await brokers.atAny(async (connection, kafka) => {
-    await kafka.deleteTopicsV6.api.async(connection, [{ name }], answerTimeoutMs).catch((error: unknown) => {
-      if (!isRefusal(error, 'UNKNOWN_TOPIC_OR_PARTITION')) throw error;
-    });
-    const shape = { numPartitions: partitions, replicationFactor: Math.min(copies, count), assignments: [] };
-    await kafka.createTopicsV7.api.async(
-      connection,
-      [{ name, ...shape, configs: listOf(whileFilled) }],
-      answerTimeoutMs,
-      false,
+): Promise<bigint[]> {
+  const shape = { numPartitions: partitions, replicationFactor: Math.min(copies, count), assignments: [] };
+  const isNew = await brokers.atAny((connection, kafka) =>
+    kafka.createTopicsV7.api
+      .async(connection, [{ name, ...shape, configs: listOf(whileFilled) }], answerTimeoutMs, false)
+      .then(
+        () => true,
+        (error: unknown) => {
+          if (!isRefusal(error, 'TOPIC_ALREADY_EXISTS')) throw error;
+          return false;
+        },
+      ),
+  );
+  if (isNew) return Array(partitions).fill(0n);
+  await configure(brokers, name, whileFilled);
+  const firsts: bigint[] = [];
+  for (let partitionIndex = 0; partitionIndex < partitions; partitionIndex++) {
+    const offset = await brokers.atLeader(name, partitionIndex, offsetAt(name, partitionIndex, ends.last));
+    await brokers.atLeader(name, partitionIndex, (connection, kafka) =>
+      kafka.deleteRecordsV2.api.async(
+        connection,
+        [{ name, partitions: [{ partitionIndex, offset }] }],
+        answerTimeoutMs,
+      ),
     );
-  });
+    firsts.push(offset);
+  }
+  return firsts;
 }
 
-/** Consumer groups count on each message being there once. One whose answer was lost may be there twice, and then all begins anew. */
+/** Consumer groups count on each message being there once, also where its answer was lost and it is sent again. */
 async function send(
   brokers: Brokers,
-  { name, partitions }: KeptTopic,
+  name: string,
+  firsts: bigint[],
   content: AsyncIterable<Buffer>,
 ): Promise<void> {
-  const sent = Array.from({ length: partitions }, () => 0);
+  const producer = await brokers.atAny((connection, kafka) =>
+    kafka.initProducerIdV4.api.async(connection, null, answerTimeoutMs, -1n, -1),
+  );
+  const sent = firsts.map(() => 0);
   for await (const { partition, count, batch } of framesIn(content)) {
+    const before = sent[partition] ?? 0;
     await brokers.atLeader(name, partition, (connection, kafka) =>
-      requestsOf(kafka).produceBatch.async(connection, name, partition, batch, answerTimeoutMs),
+      requestsOf(kafka).produceBatch.async(
+        connection,
+        name,
+        partition,
+        signed(kafka, batch, producer, before),
+        answerTimeoutMs,
+      ),
     );
-    sent[partition] = (sent[partition] ?? 0) + count;
+    sent[partition] = before + count;
   }
-  for (const [partition, count] of sent.entries()) {
-    const has = await brokers.atLeader(name, partition, offsetAt(name, partition, ends.last));
-    if (has !== BigInt(count))
-      throw kafkaError('KAFKA_REFUSED', `${name}-${partition} has ${has} messages, and was sent ${count}`);
+  for (const [partition, first] of firsts.entries()) {
+    const has = (await brokers.atLeader(name, partition, offsetAt(name, partition, ends.last))) - first;
+    if (Number(has) !== sent[partition])
+      throw kafkaError(
+        'KAFKA_REFUSED',
+        `${name}-${partition} has ${has} messages, and was sent ${sent[partition]}`,
+      );
   }
 }
 
-async function commit(brokers: Brokers, group: string, positions: KeptPosition[]): Promise<void> {
+async function commit(
+  brokers: Brokers,
+  group: string,
+  positions: KeptPosition[],
+  starts: Map<string, bigint[]>,
+): Promise<void> {
   const topics = [...Map.groupBy(positions, ({ topic }) => topic)].map(([name, some]) => ({
     name,
     partitions: some.map(({ partition, read, metadata }) => ({
-      ...{ partitionIndex: partition, committedOffset: BigInt(read) },
+      ...{ partitionIndex: partition, committedOffset: (starts.get(name)?.[partition] ?? 0n) + BigInt(read) },
       ...{ committedLeaderEpoch: -1, committedMetadata: metadata },
     })),
   }));

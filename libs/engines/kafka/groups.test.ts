@@ -73,6 +73,8 @@ test('a broker that is to leave stays while moves are paused, and leaves when th
   await until('it is paused', ({ message }) =>
     /^example-5: 4 brokers, 3 wanted: \d copies .* paused/.test(message),
   );
+  edit({ topics: [{ name: 'new', partitions: 1 }] });
+  await until('all else goes on', ({ steps }) => steps.some(({ step }) => step === 'changeTopics'));
   edit({ moveRate: '1Mi' });
   await settle();
   assert.deepEqual(groups(), ['1 controller', '2 broker', '3 broker', '4 broker']);

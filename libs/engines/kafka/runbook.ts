@@ -53,6 +53,7 @@ import {
   restoringCopies,
   spreading,
   throttleEnded,
+  unlessPaused,
 } from './situations/moving.ts';
 import {
   copiesBehind,
@@ -126,9 +127,9 @@ const runbook: Situation<World>[] = [
   // What takes hours, such as moving copies, keeps no user in or out.
   ...standing([versionProven, brokersGone, electing, votersNoted, passwordSet, usersChanged, rightsChanged]),
   ...standing([voterGone, growing, voting, movesCancelled, rateChanged, throttleEnded]),
-  ...standing([restoringCopies, partitionsLost]),
+  ...standing([unlessPaused(restoringCopies), partitionsLost]),
   ...standing([
-    leaving,
+    unlessPaused(leaving),
     voteTaken,
     configTaken,
     leastInSyncSet,
@@ -139,7 +140,7 @@ const runbook: Situation<World>[] = [
     featuresNoted,
   ]),
   ...standing([featuresRaised, topicsChanged, versionRefused, copiesBehind, usersUnread]),
-  ...standing([announced, movesPaused, well]),
+  ...standing([announced, restoringCopies, leaving, movesPaused, well]),
 ];
 
 /** Decides what to do for a cluster of Kafka. Pure. */

@@ -11,6 +11,7 @@ import {
 import { version } from '../../service/version.ts';
 import { timeOf } from '../facts/objects.ts';
 import { addressOf } from '../names.ts';
+import { notesAnnotation, parseNotes } from '../notes.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
 import { answer } from '../observe.ts';
 import { restoreNotesOf } from '../restore/notes.ts';
@@ -132,7 +133,12 @@ export async function clusterFact(
   const { backup, paused } = (cluster['spec'] ?? {}) as { backup?: unknown; paused?: boolean };
   const isAsked = (pod: KubeObject) =>
     member === undefined ? isReady(pod) : pod.metadata.name === member && statusOf(pod).phase === 'Running';
-  const ready = items.filter((pod) => pod.metadata.labels?.[labels.member] !== undefined && isAsked(pod));
+  const noted = parseNotes(cluster.metadata.annotations?.[notesAnnotation], Number.POSITIVE_INFINITY);
+  // Before that, members that are ready may have a part of the backup that they begin with, or nothing.
+  const isFormed = noted.state !== 'recorded' || noted.notes.formed;
+  const ready = items.filter(
+    (pod) => isFormed && pod.metadata.labels?.[labels.member] !== undefined && isAsked(pod),
+  );
   const tlsOf = ({ metadata }: KubeObject) =>
     parseMemberTls(metadata.annotations?.[tlsAnnotation])?.clients?.own;
   const tls = ready.map(tlsOf).find((files) => files !== undefined);

@@ -93,7 +93,7 @@ export const kafkaLife: Life = {
 /** The addresses of these members, by their numbers. */
 export const membersOf = (pods: KubeObject[]): Map<number, string> =>
   new Map(
-    pods.flatMap((pod) =>
+    pods.filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined).flatMap((pod) =>
       addressesOf([pod], 0).map(
         (address) => [Number(pod.metadata.labels?.[labels.member]), address.replace(/:0$/, '')] as const,
       ),

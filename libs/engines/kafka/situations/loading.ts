@@ -14,7 +14,7 @@ import { brokersIn, type World } from '../overview.ts';
 
 /**
  * Only the controllers can say where a partition is, so no member can begin with files of a backup. All begin empty, and a pod brings
- * the backup in as a client would. The cluster has formed when that is done, and no service leads clients there before.
+ * the backup in as a client would. The cluster has formed when that is done, and its service for clients leads nowhere before.
  */
 
 /** By which such pods are found. They are no members. */
@@ -27,9 +27,9 @@ export const loaderKey = ({ namespace, name }: ClusterName) => ({
 /** How long to wait after a failure, in milliseconds. */
 const pauseMs = 10_000;
 
-/** What a pod has done counts for these very members. Their numbers are never given again. */
-const loaderName = ({ cluster, notes }: World): string =>
-  `${cluster.name}-load-${digest([cluster.uid, notes?.lastNumber]).slice(0, 8)}`;
+/** What a pod has done counts for these very volumes: until the cluster has formed, a member that loses its own begins again empty. */
+const loaderName = ({ cluster, claims }: World): string =>
+  `${cluster.name}-load-${digest(claims.map(({ uid }) => uid)).slice(0, 8)}`;
 
 export const loading: Situation<World> = {
   reason: 'Loading',
@@ -44,7 +44,13 @@ export const loading: Situation<World> = {
     const pod = loaders.value.find(({ name }) => name === loaderName(world));
     if (pod?.isVerified) return undefined;
     const message = `pod ${loaderName(world)}: brings the backup in ${origin.folder}`;
-    if (!pod) return { message, steps: [createLoader(world, origin, message)], ...waits };
+    // Two would take each other's messages for their own.
+    if (!pod)
+      return {
+        message,
+        steps: loaders.value.length > 0 ? [] : [createLoader(world, origin, message)],
+        ...waits,
+      };
     if (!['Succeeded', 'Failed'].includes(pod.phase))
       return { message: pod.trouble ? `${message}: ${pod.trouble}` : message, about: [pod.name], ...waits };
     const evidence = `pod ${pod.name}: ${pod.failed?.message ?? 'ended without a word'}`;

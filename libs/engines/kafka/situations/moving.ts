@@ -9,7 +9,18 @@ import type { Limit, MovePartitions } from '../steps.ts';
 
 const rateIn = ({ spec }: World): number => Math.ceil(amountOf(spec.moveRate) ?? 0);
 
-const paused = (why: string): Decided => ({ message: `${why}; that is paused, since spec.moveRate is 0` });
+const paused = (why: string): Decided & { isPaused: true } => ({
+  ...{ message: `${why}; that is paused, since spec.moveRate is 0`, isPaused: true },
+});
+
+/** What waits for paused moves holds up nothing else. The runbook names the same situation again at its end, to tell of it. */
+export const unlessPaused = ({ reason, decide }: Situation<World>): Situation<World> => ({
+  reason,
+  decide(world) {
+    const decided = decide(world);
+    return decided && 'isPaused' in decided ? undefined : decided;
+  },
+});
 
 function movePartitions(world: World, { place }: Overview, members: number[], why: string): Step {
   const args: MovePartitions = { ...place, members, bytesPerSecond: rateIn(world) };

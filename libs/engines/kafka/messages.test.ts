@@ -1,0 +1,22 @@
+import { Readable } from 'node:stream';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import * as kafka from '@platformatic/kafka';
+import { batchOf, inBatches, messagesIn, signed } from './messages.ts';
+
+const dayMs = 86_400_000n;
+
+test('messages keep their times in a backup, however far these are apart', async () => {
+  const times = [100n, 101n, 130n, 60n, 0n].map((days) => days * dayMs);
+  const messages = times.map((timestamp) => ({ offset: 0n, timestamp, key: null, value: null, headers: [] }));
+  const producer = { producerId: 7n, producerEpoch: 1 };
+  const batches = (await Readable.from(inBatches([messages])).toArray()).map((some) =>
+    kafka.readRecordsBatch(kafka.Reader.from(signed(kafka, batchOf(kafka, some), producer, 3))),
+  );
+  assert.partialDeepStrictEqual(batches[0], { ...producer, firstSequence: 3 });
+  const read = messagesIn({ records: batches, abortedTransactions: null }, 0n, 9n).messages;
+  assert.deepEqual(
+    read.map(({ timestamp }) => timestamp),
+    times,
+  );
+});
