@@ -3,6 +3,8 @@ import { newerVersion, olderVersion } from '../../etcd-versions.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Life } from './life.ts';
 
+const quotaBytes = 2 ** 30;
+
 /** What is true of etcd alone is told in etcd.test.ts. */
 export const etcdLife: Life = {
   engine: 'etcd',
@@ -18,6 +20,14 @@ export const etcdLife: Life = {
   growth: { spec: { size: 5 }, members: 5, back: { size: 3 } },
   copy: { spec: { size: 1 }, members: 1 },
   upgrade: { spec: { version: newerVersion }, version: newerVersion },
+  configChange: {
+    config: { 'quota-backend-bytes': quotaBytes },
+    async isIn(endpoint) {
+      const answer = await fetch(`http://${endpoint}/metrics`, { signal: AbortSignal.timeout(3000) });
+      const [, bytes] = /^etcd_server_quota_backend_bytes (.+)$/m.exec(await answer.text()) ?? [];
+      return Number(bytes) === quotaBytes;
+    },
+  },
   port: 2379,
   connect: (endpoint, { timeoutMs }) => connectEtcd(endpoint, { timeoutMs }),
   leader: 'leader',

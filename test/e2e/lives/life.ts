@@ -8,6 +8,7 @@ import type { Seen } from '../cluster.ts';
 import { namesOf } from '../look.ts';
 import { statusOf } from '../stage.ts';
 import { containerOf } from '../watched.ts';
+import { type ConfigChange, takesConfig } from './config.ts';
 import { becomesAnother } from './copy.ts';
 import { type Living, living, podName, uidsOf } from './living.ts';
 import { turnsToTls } from './tls.ts';
@@ -31,6 +32,8 @@ export interface Life {
   growth: { spec: object; members: number; back: object };
   /** What makes it run another version, which stands in its members' image. */
   upgrade: { spec: object; version: string };
+  /** Other settings for its `spec.config`. */
+  configChange?: ConfigChange;
   /** Each start of a member takes long. So its pods get another setting together with the version, and beside others it tells less. */
   isSlow?: true;
   /** How many services it has; two, if absent. */
@@ -109,6 +112,8 @@ const chapters = {
     await rests(count);
   },
 
+  'a setting of the database is changed: each member has it': takesConfig,
+
   async 'it is upgraded, one member after another'(living: Living) {
     const { patch, pods, rests, oneByOne, resource } = living;
     const { upgrade, isSlow } = living.life;
@@ -144,8 +149,11 @@ const chapters = {
  * What a life does not have. Where each start takes long and others are told beside it, also what most others tell, or another of its own
  * chapters.
  */
-function isLeftOut(chapter: Chapter, { copy, changeAs, hasTls, isSlow }: Life, isAlone: boolean): boolean {
+function isLeftOut(chapter: Chapter, life: Life, isAlone: boolean): boolean {
+  const { configChange, copy, changeAs, hasTls, isSlow } = life;
   switch (chapter) {
+    case 'a setting of the database is changed: each member has it':
+      return !configChange;
     case 'a backup of it becomes another cluster':
       return !copy;
     case 'it has users and databases of their own':

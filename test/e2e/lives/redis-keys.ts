@@ -1,4 +1,4 @@
-import type { Redis } from 'ioredis';
+import { Redis } from 'ioredis';
 import { tlsOptions } from '../../../libs/engines/redis/client.ts';
 import { portFor } from '../../../libs/engines/redis/ports.ts';
 import type { TrustedName } from '../../../libs/members/credentials.ts';
@@ -6,6 +6,7 @@ import type { TrustedName } from '../../../libs/members/credentials.ts';
 export interface Coming {
   timeoutMs: number;
   tls?: TrustedName | undefined;
+  password?: string | undefined;
 }
 
 /** Where a client that comes so finds the server whose port for others is known. */
@@ -13,10 +14,29 @@ export const serverAt = (endpoint: string, { tls }: Coming): { host: string; por
   ...{ host: endpoint.replace(/:\d+$/, ''), port: portFor(tls !== undefined) },
 });
 
-export const optionsFor = ({ timeoutMs, tls }: Coming) => ({
+export const optionsFor = ({ timeoutMs, tls, password }: Coming) => ({
   ...{ connectTimeout: timeoutMs, commandTimeout: timeoutMs },
   ...(tls && { tls: tlsOptions(tls) }),
+  ...(password !== undefined && { password }),
 });
+
+/** What one server answers a new client. Rejects with its words, too, where it does not let the client in. */
+export async function askServer(
+  endpoint: string,
+  coming: Coming,
+  ...[command, ...args]: [string, ...string[]]
+): Promise<unknown> {
+  const server = new Redis({
+    ...{ ...serverAt(endpoint, coming), ...optionsFor(coming) },
+    ...{ lazyConnect: true, retryStrategy: () => null },
+  });
+  const refused = new Promise((_resolve, reject) => server.on('error', reject));
+  try {
+    return await Promise.race([refused, server.call(command, ...args)]);
+  } finally {
+    server.disconnect();
+  }
+}
 
 /** All keys that begin with the prefix and their values, of a server that has them all. */
 export async function readKeys(redis: Redis, prefix: string): Promise<{ key: string; value: string }[]> {

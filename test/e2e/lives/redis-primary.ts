@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis';
 import type { Store } from '../../writer.ts';
 import type { Life } from './life.ts';
-import { handsOver, newer, redisLife } from './redis.ts';
+import { newer, redisLife, sparesClients } from './redis.ts';
 import { type Coming, optionsFor, readKeys, serverAt } from './redis-keys.ts';
 
 /** One primary with replicas, for clients that do not speak Redis Cluster. Their writes are promised as in a cluster, by WAIT. */
@@ -14,7 +14,7 @@ export const redisPrimaryLife: Life = {
   copy: { spec: { replicas: 0 }, members: 1 },
   upgrade: { spec: { version: newer }, version: newer },
   connect: connectServer,
-  also: handsOver('letLead', 1),
+  also: sparesClients('letLead', 1),
 };
 
 function connectServer(endpoint: string, coming: Coming): Store {

@@ -1,14 +1,18 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Cluster, Redis } from 'ioredis';
+import { Cluster } from 'ioredis';
 import { servers } from '../../../libs/engines/redis/servers.ts';
 import type { Store } from '../../writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Life } from './life.ts';
-import { type Coming, optionsFor, serverAt } from './redis-keys.ts';
+import { askServer, type Coming, optionsFor, serverAt } from './redis-keys.ts';
+import { changesPassword } from './redis-password.ts';
 
 /** The Redis that tests begin with, and the one that they upgrade to. */
 export const [older = '', newer = ''] = Object.keys(servers.releases);
+
+/** What clients come with, from when the cluster has one. */
+let password: string | undefined;
 
 /**
  * Redis answers before it has copied a write or brought it to the disk, so a primary that dies may take with it what it has
@@ -25,16 +29,42 @@ export const redisLife: Life = {
   growth: { spec: { shards: 4 }, members: 8, back: { shards: 3 } },
   copy: { spec: { shards: 4, replicas: 0 }, members: 4 },
   upgrade: { spec: { version: newer }, version: newer },
+  configChange: {
+    config: { 'maxmemory-policy': 'volatile-ttl' },
+    async isIn(endpoint) {
+      const said = await askServer(endpoint, { timeoutMs: 3000 }, 'INFO', 'memory');
+      return String(said).includes('maxmemory_policy:volatile-ttl');
+    },
+  },
   port: 6379,
   hasTls: true,
-  connect: connectCluster,
+  connect: (endpoint, coming) => connectCluster(endpoint, { ...coming, password }),
   leader: 'primary',
-  also: handsOver('handOver', 3),
+  also: {
+    ...sparesClients('handOver', 3),
+    // Its shards have come and gone. Now its replicas do.
+    async 'it shrinks'({ patch, rests, servesAll }) {
+      for (const replicas of [2, 1]) {
+        await patch({ replicas });
+        await rests(3 * (1 + replicas));
+        await servesAll();
+      }
+    },
+    'it is deleted by mistake and applied again: it has its data': (living) =>
+      changesPassword(living, (told) => {
+        password = told;
+      }),
+  },
 };
 
-/** When it is upgraded, so many primaries hand over before they restart. Redis may be asked twice until it does. */
-export function handsOver(step: string, primaries: number): NonNullable<Life['also']> {
+/**
+ * Nobody restarts for a setting. For an upgrade, so many primaries hand over before they restart. Redis may be asked twice until
+ * it does.
+ */
+export function sparesClients(step: string, primaries: number): NonNullable<Life['also']> {
   return {
+    'a setting of the database is changed: each member has it': (_living, did) =>
+      assert.deepEqual(did('deletePod'), []),
     'it is upgraded, one member after another': (_living, did) =>
       assert.equal(new Set(did(step)).size, primaries, `handed over to: ${did(step).join(', ')}`),
   };
@@ -101,17 +131,8 @@ function connectCluster(endpoint: string, coming: Coming): Store {
 
 /** Notes the address of each node of the cluster by the name that it has for clients. No DNS knows others, such as that of its pod. */
 async function namesAt(endpoint: string, coming: Coming, addresses: Map<string, string>): Promise<void> {
-  const node = new Redis({
-    ...{ ...serverAt(endpoint, coming), ...optionsFor(coming) },
-    ...{ lazyConnect: true, retryStrategy: () => null },
-  });
-  node.on('error', () => undefined);
-  try {
-    const nodes = (await node.cluster('NODES')) as string;
-    // `id ip:port@bus,name …`
-    for (const [, ip = '', name = ''] of nodes.matchAll(/^\w+ (.+):\d+@\d+,(\S*) /gm))
-      if (name.endsWith('.svc')) addresses.set(name, ip);
-  } finally {
-    node.disconnect();
-  }
+  const nodes = String(await askServer(endpoint, coming, 'CLUSTER', 'NODES'));
+  // `id ip:port@bus,name …`
+  for (const [, ip = '', name = ''] of nodes.matchAll(/^\w+ (.+):\d+@\d+,(\S*) /gm))
+    if (name.endsWith('.svc')) addresses.set(name, ip);
 }
