@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { styleText } from 'node:util';
+import { example as app } from '../libs/engines/app/example.ts';
 import { servers as cassandra } from '../libs/engines/cassandra/servers.ts';
 import { servers as etcd } from '../libs/engines/etcd/servers.ts';
 import { servers as zookeeper } from '../libs/engines/zookeeper/servers.ts';
@@ -71,7 +72,9 @@ const needed = programsNeeded({ kube: false, nats: false, redis: false });
 const { KUBECONFIG, ...ownEnvironment } = process.env;
 const environment = {
   ...ownEnvironment,
-  ...programVariables(await ensurePrograms(needed, console.log, { servers: [etcd, zookeeper, cassandra] })),
+  ...programVariables(
+    await ensurePrograms(needed, console.log, { servers: [etcd, zookeeper, cassandra, app.servers] }),
+  ),
 };
 const startedMs = performance.now();
 const secondsSince = (beganMs: number) => ((performance.now() - beganMs) / 1000).toFixed(0);

@@ -1,48 +1,14 @@
 import assert from 'node:assert/strict';
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { type ChildProcess, execFile } from 'node:child_process';
 import { join } from 'node:path';
-import test, { type TestContext } from 'node:test';
+import test from 'node:test';
 import { promisify } from 'node:util';
+import { freshFolder, quorate, said } from '../command.ts';
 import { descendantsOf, stillRunning } from '../processes.ts';
 import { startRedis } from '../servers.ts';
 import { until } from '../wait.ts';
 
-const main = join(import.meta.dirname, '../../services/cli/main.ts');
-
-/** The command line of Quorate as a user's shell would run it, without what this shell may have set. */
-function quorate(t: TestContext, parameters: string[], environment: Record<string, string | undefined> = {}) {
-  const base = { ...process.env, KUBECONFIG: undefined, NATS_URL: undefined, REDIS_URL: undefined };
-  const child = spawn(process.execPath, [main, ...parameters], {
-    env: { ...base, ...environment },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  t.after(() => child.kill('SIGKILL'));
-  const run = { child, output: '', exited: once(child, 'close').then(([code]) => code as number | null) };
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.on('data', (chunk: Buffer) => {
-      run.output += chunk.toString();
-    });
-  }
-  return run;
-}
-
-type Run = ReturnType<typeof quorate>;
-
 const pidOf = ({ pid }: ChildProcess): number => pid ?? assert.fail('it did not start');
-
-async function said(run: Run, pattern: RegExp): Promise<RegExpMatchArray> {
-  await until(`it says ${pattern}`, () => pattern.test(run.output) || run.child.exitCode !== null, 60_000);
-  return run.output.match(pattern) ?? assert.fail(`it ended without saying ${pattern}:\n${run.output}`);
-}
-
-function freshFolder(t: TestContext): string {
-  const dir = mkdtempSync(join(tmpdir(), 'quorate-up-'));
-  t.after(() => rmSync(dir, { recursive: true, force: true }));
-  return dir;
-}
 
 test('up brings the example to Available, refuses a second run, mends what dies and leaves nothing behind', async (t) => {
   const dir = freshFolder(t);

@@ -7,7 +7,7 @@ export const example: Example = {
   required: { image: 'nginx:1.22.1' },
   servers: {
     image: 'nginx',
-    packages: ['nginx-light'],
+    packages: ['nginx-light', 'curl'],
     releases: { '1.22.1': 'bookworm', '1.26.3': 'trixie' },
     versionCommand: ['nginx', '-v'],
     scripts: [join(import.meta.dirname, 'sandbox/nginx')],
