@@ -2,7 +2,7 @@
 #
 #   docker compose up --build --wait
 #   docker compose cp k3s:/kubeconfig/kubeconfig.yaml . && export KUBECONFIG=$PWD/kubeconfig.yaml
-#   kubectl apply -f deploy/examples/etcd-cluster.yaml
+#   kubectl apply -f FILE        # one of deploy/examples
 #   docker compose exec worker quorate status
 #
 # "docker compose down" stops it all, and with "--volumes" takes away all data.

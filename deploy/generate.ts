@@ -4,6 +4,7 @@ import { dirname, join, relative } from 'node:path';
 import { stringify } from 'yaml';
 import { definitionsOf } from '../libs/engine/definitions.ts';
 import { engines } from '../libs/engines/index.ts';
+import { engineNames, exampleCluster } from '../libs/engines/names.ts';
 import { crdOf } from '../libs/kube/crd.ts';
 import type { KubeObject } from '../libs/kube/object.ts';
 import { ensurePrograms } from '../services/cli/toolchain/ensure.ts';
@@ -62,7 +63,11 @@ function kept(crd: KubeObject): KubeObject {
   };
 }
 
-generate(`${chart}/templates/_engines.tpl`, rightsTemplates(engines));
+const firstCluster = [
+  `{{- define "quorate.firstEngine" }}${engineNames[0]}{{ end }}\n`,
+  `{{- define "quorate.firstCluster" -}}\n${yamlOf(exampleCluster.first)}{{- end }}\n`,
+];
+generate(`${chart}/templates/_engines.tpl`, [rightsTemplates(engines), ...firstCluster].join('\n'));
 generate(`${chart}/values.yaml`, valuesYaml());
 generate(`${chart}/values.schema.json`, valuesSchema());
 generate('docs/values.md', valuesMarkdown());

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { clusterWideAnnotations } from '../../libs/engines/index.ts';
 import { group, image, resources, text, url } from './fields.ts';
 import { nats, redis } from './server-values.ts';
 
@@ -85,7 +84,7 @@ export const values = z.strictObject({
     .enum(['all', 'annotated'])
     .default('all')
     .describe(
-      `Which clusters are looked after where \`namespaces\` is empty: \`all\`, or \`annotated\`, only those with the annotation ${clusterWideAnnotations}, beside releases for single namespaces, which leave these alone.`,
+      'Which clusters are looked after if `namespaces` is empty: `all`, or only those that are `annotated` for it. Releases for single namespaces leave these alone. docs/install.md names the annotation.',
     ),
   channel: z
     .string()
@@ -140,7 +139,7 @@ export const values = z.strictObject({
       .boolean()
       .default(false)
       .describe(
-        'Whether workers may run commands in pods, as an App with `role` or `leave` asks for. Who may do that can read all that a pod can.',
+        'Whether workers may run commands in pods, as a resource with `role` or `leave` asks for. Who may do that can read all that a pod can.',
       ),
     autoscaling,
     resources: resources({ cpu: '100m', memory: '160Mi' }, { cpu: '2', memory: '512Mi' }),

@@ -44,7 +44,7 @@ spec:
                     kind:
                       type: string
                       minLength: 1
-                      description: Its kind, e.g. "Redis".
+                      description: Its kind, as its resource says it.
                     name:
                       type: string
                       minLength: 1

@@ -41,7 +41,7 @@ spec:
                 kind:
                   type: string
                   minLength: 1
-                  description: The kind of the clusters that it is for, e.g. "Redis".
+                  description: The kind of the clusters that it is for, as their resources say it.
                 values:
                   default: {}
                   description: Fields of the spec of that kind. A cluster takes those that it does not set itself, once.

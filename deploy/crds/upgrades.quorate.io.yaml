@@ -41,7 +41,7 @@ spec:
                 kind:
                   type: string
                   minLength: 1
-                  description: The kind of the clusters, e.g. "Redis".
+                  description: The kind of the clusters, as their resources say it.
                 to:
                   type: string
                   pattern: ^[0-9A-Za-z][0-9A-Za-z._+-]{0,127}$

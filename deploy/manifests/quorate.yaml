@@ -571,7 +571,7 @@ spec:
                     kind:
                       type: string
                       minLength: 1
-                      description: Its kind, e.g. "Redis".
+                      description: Its kind, as its resource says it.
                     name:
                       type: string
                       minLength: 1
@@ -5235,7 +5235,7 @@ spec:
                 kind:
                   type: string
                   minLength: 1
-                  description: The kind of the clusters that it is for, e.g. "Redis".
+                  description: The kind of the clusters that it is for, as their resources say it.
                 values:
                   default: {}
                   description: Fields of the spec of that kind. A cluster takes those that it does not set itself, once.
@@ -6172,7 +6172,7 @@ spec:
                 kind:
                   type: string
                   minLength: 1
-                  description: The kind of the clusters, e.g. "Redis".
+                  description: The kind of the clusters, as their resources say it.
                 to:
                   type: string
                   pattern: ^[0-9A-Za-z][0-9A-Za-z._+-]{0,127}$

@@ -107,7 +107,7 @@ export const decisionSchema = z
     wokenBy: z
       .array(z.string())
       .describe(
-        'The ids of the events that woke the pass, newest last. None, if the pass before had asked for this one. `resync/…`: every cluster was woken, after Redis had lost what was due. `record/…`: a record was stored late, maybe after those of later passes. `look/…`: these members no longer answered as they had.',
+        'The ids of the events that woke the pass, newest last. None, if the pass before had asked for this one. `resync/…`: every cluster was woken, after the queue had lost what was due. `record/…`: a record was stored late, maybe after those of later passes. `look/…`: these members no longer answered as they had.',
       ),
     failures: z
       .int()

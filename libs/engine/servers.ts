@@ -3,7 +3,7 @@
  * downloaded. `quorate up` and the tests make images for the sandbox of them.
  */
 export interface Servers {
-  /** The last part of the name that its images have, e.g. `redis` of `docker.io/library/redis`. */
+  /** The last part of the name that its images have, e.g. `mirror` of `docker.io/library/mirror`. */
   image: string;
   /** Where these are, if not in Docker's own library. */
   repository?: string;

@@ -18,4 +18,9 @@ export const exampleCluster = {
   key: 'etcd/default/example-etcd-cluster',
   /** A command line that prints its resource, edited. */
   edited: "kubectl get etcd example-etcd-cluster -o yaml | sed 's/size: 3/size: 5/'",
+  /** One to begin with on a Kubernetes that pulls images, for the notes of the chart. */
+  first: {
+    ...{ apiVersion: 'etcd.database.coreos.com/v1beta2', kind: 'EtcdCluster' },
+    ...{ metadata: { name: 'example' }, spec: { size: 3, version: '3.5.16' } },
+  },
 };

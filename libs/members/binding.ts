@@ -66,7 +66,7 @@ export function bindingEntries(
   { password, authority }: ClientAccess,
 ): Record<string, string> {
   const login = password === undefined ? '' : `${user}:${encodeURIComponent(password)}@`;
-  // `https` and `rediss` are called after what they are without TLS.
+  // A scheme with TLS is called after the one without, as `https` is.
   const isSecure = authority !== undefined;
   const port = (isSecure && tlsPort) || plainPort;
   const secure = isSecure && tlsOption === undefined ? 's' : '';

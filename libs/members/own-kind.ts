@@ -3,9 +3,9 @@ import type { ResourceDefinition } from '../kube/definition.ts';
 import { memberColumns, memberStatus } from './status.ts';
 
 interface OwnKind<Spec extends z.ZodType> {
-  /** In the singular and with a capital, e.g. `Redis`. */
+  /** In the singular and with a capital, e.g. `Mirror`. */
   kind: string;
-  /** In lower case, e.g. `redises`. */
+  /** In lower case, e.g. `mirrors`. */
   plural: string;
   /** In one sentence, for `kubectl explain`. */
   description: string;

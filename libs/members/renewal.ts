@@ -71,7 +71,7 @@ export function lossBy(world: World, pod: PodFact, { by, because }: Renewal): Bl
   };
 }
 
-/** A version may be a whole image, as in an App. */
+/** A version may be a whole image, with its tag. */
 const isSame = (one: string, other: string): boolean =>
   one === other || (/^\d/.test(one) && /^\d/.test(other) && isSameVersion(one, other));
 

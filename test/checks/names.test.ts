@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nameFindings } from './names.ts';
+import { readShipped } from './sources.ts';
 
 const findings = (path: string, text: string) => nameFindings([{ path, text }]);
 
@@ -18,6 +19,26 @@ test('a database that is named outside its folder is found, also in texts, comme
   }
 });
 
-test('what Quorate itself runs on may be named anywhere', () => {
-  assert.deepEqual(findings('services/worker/some.ts', '/** NATS and Redis are away. */'), []);
+test('what Quorate itself runs on may be named by who uses it, and not by the shared part', () => {
+  for (const text of ['/** NATS is away. */', 'const what = `Redis is away`;']) {
+    assert.deepEqual(findings('services/worker/some.ts', text), []);
+    assert.equal(findings('libs/members/some.ts', text).length, 1, text);
+  }
+});
+
+test('Redis, NATS and App are found anywhere as engines', () => {
+  const naming = [
+    `z.string().describe('Its kind, e.g. "Redis".')`,
+    `const cluster = { kind: 'Nats', name };`,
+    '// Of an App, the tag of its image.',
+    `import { plan } from '../../libs/engines/redis/runbook.ts';`,
+  ];
+  for (const text of naming) assert.equal(findings('services/cli/some.ts', text).length, 1, text);
+});
+
+test('the chart is read, too, but for what is generated from the list of engines', () => {
+  const naming = readShipped().map(({ path }) => ({ path, text: 'kubectl get etcd' }));
+  const found = nameFindings(naming).join('\n');
+  for (const file of [/NOTES\.txt/, /values\.yaml/, /_pod\.tpl/, /Dockerfile/]) assert.match(found, file);
+  assert.doesNotMatch(found, /crds\/|_engines\.tpl|examples\//);
 });

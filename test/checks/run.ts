@@ -2,11 +2,12 @@ import { importFindings } from './imports.ts';
 import { nameFindings } from './names.ts';
 import { placeFindings } from './places.ts';
 import { purityFindings } from './purity.ts';
-import { readSources } from './sources.ts';
+import { readShipped, readSources } from './sources.ts';
 
 /** The rules of the project that no linter knows. Prints each finding and fails if there is one. */
 const files = readSources();
 const findings = [importFindings, nameFindings, placeFindings, purityFindings].flatMap((find) => find(files));
+findings.push(...nameFindings(readShipped()));
 for (const finding of findings) console.error(finding);
 if (findings.length > 0) process.exit(1);
 console.log(`${files.length} files keep the rules of test/checks`);

@@ -6,9 +6,13 @@ export interface SourceFile {
 }
 
 /** Every TypeScript file of the project, by its path from the root. */
-export function readSources(): SourceFile[] {
-  return ['libs', 'services', 'deploy', 'test']
-    .flatMap((folder) => globSync(`${folder}/**/*.{ts,tsx}`))
+export const readSources = (): SourceFile[] => read('{libs,services,deploy,test}/**/*.{ts,tsx}');
+
+/** What else people get of it, the docs aside: the chart, the image, styles. */
+export const readShipped = (): SourceFile[] =>
+  read('{libs,services,deploy}/**/{*.{yaml,tpl,txt,json,css,cjs},Dockerfile}', 'docker-compose.yml');
+
+const read = (...patterns: string[]): SourceFile[] =>
+  globSync(patterns)
     .sort()
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
-}

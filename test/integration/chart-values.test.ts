@@ -221,6 +221,10 @@ describe('the values of the chart', () => {
       '--set',
       'size=replicated,namespaces={there,elsewhere},nats.url=nats://x,redis.url=redis://x',
     );
+    assert.match(
+      told,
+      /<<EOF\n {2}apiVersion: .+\n {2}kind: EtcdCluster\n[^$]+\n {4}version: [\d.]+\n {2}EOF\n/,
+    );
     assert.match(told, /kubectl get etcd --namespace there/);
     assert.doesNotMatch(told, /bundled/);
   });

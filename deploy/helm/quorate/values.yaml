@@ -34,9 +34,8 @@ kubes:
 # only. Empty: clusters of every namespace.
 namespaces: []
 
-# Which clusters are looked after where `namespaces` is empty: `all`, or `annotated`, only those with
-# the annotation `etcd.database.coreos.com/scope: clusterwide`, beside releases for single namespaces,
-# which leave these alone.
+# Which clusters are looked after if `namespaces` is empty: `all`, or only those that are `annotated`
+# for it. Releases for single namespaces leave these alone. docs/install.md names the annotation.
 clusterWide: all
 
 # Any other than `main` makes a second release, e.g. of the next version, for the clusters that name
@@ -92,8 +91,8 @@ worker:
   replicas: 2
   # How many database clusters one worker looks after at once.
   concurrency: 20
-  # Whether workers may run commands in pods, as an App with `role` or `leave` asks for. Who may do
-  # that can read all that a pod can.
+  # Whether workers may run commands in pods, as a resource with `role` or `leave` asks for. Who may
+  # do that can read all that a pod can.
   exec: false
   # More workers while tasks wait for one; needs the size `replicated`.
   autoscaling:

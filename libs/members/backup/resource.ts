@@ -6,7 +6,7 @@ import { backupPlace, keep } from './spec.ts';
 export const backupSpec = z.object({
   cluster: z
     .object({
-      kind: z.string().min(1).describe('Its kind, e.g. "Redis".'),
+      kind: z.string().min(1).describe('Its kind, as its resource says it.'),
       name: z.string().min(1).describe('Its name, in the same namespace.'),
     })
     .describe('The cluster whose data is kept.'),

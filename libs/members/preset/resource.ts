@@ -21,7 +21,7 @@ export const limits = z.record(
 export type Limits = z.infer<typeof limits>;
 
 export const presetSpec = z.object({
-  kind: z.string().min(1).describe('The kind of the clusters that it is for, e.g. "Redis".'),
+  kind: z.string().min(1).describe('The kind of the clusters that it is for, as their resources say it.'),
   values: z
     .looseObject({})
     .default({})

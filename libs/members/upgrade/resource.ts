@@ -10,7 +10,7 @@ import { duration } from '../duration.ts';
 export const upgradesByLabel = 'quorate.io/upgrades-by';
 
 export const upgradeSpec = z.object({
-  kind: z.string().min(1).describe('The kind of the clusters, e.g. "Redis".'),
+  kind: z.string().min(1).describe('The kind of the clusters, as their resources say it.'),
   to: z
     .string()
     .regex(/^[0-9A-Za-z][0-9A-Za-z._+-]{0,127}$/, 'a version')

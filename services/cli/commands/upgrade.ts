@@ -53,7 +53,7 @@ export function addUpgrade(program: Command): void {
     .command('upgrade')
     .description('bring many clusters to another version, in waves')
     .argument('<engine>', `the database: ${engineNames.join(', ')}`)
-    .requiredOption('--to <version>', 'the new version; of an App, the tag of its image')
+    .requiredOption('--to <version>', 'the new version, or the tag of the image if the spec has no version')
     .option('--allow-major', 'clusters may go to another major version')
     .option('--wave <sizes>', 'how many have it after each wave, before the rest (default: 1,10%,50%)')
     .option('--well-for <time>', 'how long all must be well before the next wave (default: 10m)')

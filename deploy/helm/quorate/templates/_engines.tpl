@@ -154,3 +154,15 @@
   verbs: [patch]
 {{- end }}
 {{- end }}
+
+{{- define "quorate.firstEngine" }}etcd{{ end }}
+
+{{- define "quorate.firstCluster" -}}
+apiVersion: etcd.database.coreos.com/v1beta2
+kind: EtcdCluster
+metadata:
+  name: example
+spec:
+  size: 3
+  version: 3.5.16
+{{- end }}

@@ -7,7 +7,7 @@
   verbs: [list]
 {{- end }}
 {{- if .Values.worker.exec }}
-# To ask the members of an App with its own commands. Servers up to 1.34 ask for "get", later ones for "create" as well.
+# To ask the members of a resource with its own commands. Servers up to 1.34 ask for "get", later ones for "create" as well.
 - apiGroups: [""]
   resources: [pods/exec]
   verbs: [create, get]
