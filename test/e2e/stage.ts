@@ -4,7 +4,7 @@ import { after } from 'node:test';
 import type { StandingBlock } from '../../libs/engine/blocked.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { until } from '../wait.ts';
-import { readBench } from './bench/bench.ts';
+import { type Bench, readBench } from './bench/bench.ts';
 import { type Place, startPlace } from './bench/start.ts';
 import { checkCanary } from './canary.ts';
 import { clusterKinds } from './kinds.ts';
@@ -29,10 +29,12 @@ export interface Stage extends Omit<Place, 'kubectl' | 'end'> {
 
 /**
  * Opens a stage for the tests of this file, and a watch of all that happens on it; both end after the last test.
- * What it is on is said by the environment (`readBench`).
+ * What it is on is said by the environment (`readBench`). A file that `killsServices` gets a sandbox of its own in place
+ * of the shared one.
  */
-export async function openStage(): Promise<{ stage: Stage; watched: Watched }> {
-  const stage = await startStage();
+export async function openStage({ killsServices = false } = {}): Promise<{ stage: Stage; watched: Watched }> {
+  const shared = readBench();
+  const stage = await startStage(killsServices && shared?.kubernetes === 'sandbox' ? undefined : shared);
   const watched = watch(stage);
   after(async () => {
     await watched.stop();
@@ -45,9 +47,9 @@ export async function openStage(): Promise<{ stage: Stage; watched: Watched }> {
   return { stage, watched };
 }
 
-async function startStage(): Promise<Stage> {
+async function startStage(bench: Bench | undefined): Promise<Stage> {
   const file = basename(process.argv[1] ?? 'test').replace(/\.test\.ts$/, '');
-  const place = await startPlace(readBench(), `e2e-${file}-${randomBytes(2).toString('hex')}`);
+  const place = await startPlace(bench, `e2e-${file}-${randomBytes(2).toString('hex')}`);
   try {
     await untilServed(place);
   } catch (error) {
