@@ -10,15 +10,16 @@ import { usersPort } from '../../libs/engines/kafka/users-listener.ts';
 import { labels } from '../../libs/kube/object.ts';
 import { entriesOf } from '../../libs/members/password.ts';
 import { until } from '../wait.ts';
+import { killWorkers } from './kill-workers.ts';
 import { brokersFactOf, kafkaLife, membersOf, small } from './lives/kafka.ts';
 import { fetchFrom, leaderOf, openConnection, type Stream, startStream } from './lives/kafka-stream.ts';
 import { storyteller } from './lives/life.ts';
 import { watchedLife } from './lives/living.ts';
-import { conditionOf, openOwnStage } from './stage.ts';
+import { conditionOf, openStage } from './stage.ts';
 
 /** What the life of Kafka does not tell. `MIB=2048` moves that much in place of 64, and prints how long producers had to wait. */
 
-const { stack, ...seen } = await openOwnStage();
+const seen = await openStage({ killsServices: true });
 const { stage, watched } = seen;
 const mib = Number(process.env['MIB'] ?? 64);
 
@@ -123,8 +124,8 @@ describe('controllers with pods of their own, and partitions that move', () => {
   tell(`${mib} MiB are spread over five brokers, while all workers are killed`, async (t) => {
     await patch({ moveRate: '10Ki' });
     await cluster.until('they are on their way again', () => (told()?.partitions.moving ?? 0) > 0);
-    const workers = stack.processes.filter((each) => each.name.startsWith('worker'));
-    for (const worker of workers) worker.kill('SIGKILL');
+    // On a real Kubernetes, other tests need the same workers meanwhile.
+    if (stage.bench.kubernetes === 'sandbox') await killWorkers();
     await patch({ moveRate: '50Mi' });
     await rests(8);
     const { copies = {} } = told()?.partitions ?? {};

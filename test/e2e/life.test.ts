@@ -32,12 +32,13 @@ const all = {
 const named = process.env['LIFE']?.split(',');
 const lives = Object.entries(all).filter(([, { engine }]) => named?.includes(engine) ?? true);
 
+/** Beside others, slow ones leave out some chapters, unless `CHAPTERS=all`. */
+const isWhole = lives.length === 1 || process.env['CHAPTERS'] === 'all';
+
 /** More than these at a time, and two cores do not let members answer in time. */
 const atOnce = { sandbox: 5, real: 4 }[seen.stage.bench.kubernetes];
 
 describe('the life of a cluster', { concurrency: atOnce }, () => {
   for (const [name, life] of lives)
-    describe(`${name} (${life.engine})`, { concurrency: 1 }, () =>
-      tellLife(seen, name, life, lives.length === 1),
-    );
+    describe(`${name} (${life.engine})`, { concurrency: 1 }, () => tellLife(seen, name, life, isWhole));
 });

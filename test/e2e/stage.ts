@@ -3,10 +3,8 @@ import { basename } from 'node:path';
 import { after } from 'node:test';
 import type { StandingBlock } from '../../libs/engine/blocked.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import type { Stack } from '../../services/cli/processes/stack.ts';
 import { until } from '../wait.ts';
 import { type Bench, readBench } from './bench/bench.ts';
-import { startSandbox } from './bench/sandbox.ts';
 import { type Place, startPlace } from './bench/start.ts';
 import { checkCanary } from './canary.ts';
 import { clusterKinds } from './kinds.ts';
@@ -31,22 +29,12 @@ export interface Stage extends Omit<Place, 'kubectl' | 'end'> {
 
 /**
  * Opens a stage for the tests of this file, and a watch of all that happens on it; both end after the last test.
- * What it is on is said by the environment (`readBench`).
+ * What it is on is said by the environment (`readBench`). A file that `killsServices` gets a sandbox of its own in place
+ * of the shared one.
  */
-export const openStage = async (): Promise<{ stage: Stage; watched: Watched }> =>
-  watching(await startStage(readBench()));
-
-/** The same in a sandbox of this file's own, whose processes it may kill. */
-export async function openOwnStage(): Promise<{ stage: Stage; watched: Watched; stack: Stack }> {
-  const { bench, stack, stop } = await startSandbox();
-  const stage = await startStage(bench).catch(async (error: unknown) => {
-    await stop();
-    throw error;
-  });
-  return { ...watching({ ...stage, stop: () => stage.stop().finally(stop) }), stack };
-}
-
-function watching(stage: Stage): { stage: Stage; watched: Watched } {
+export async function openStage({ killsServices = false } = {}): Promise<{ stage: Stage; watched: Watched }> {
+  const shared = readBench();
+  const stage = await startStage(killsServices && shared?.kubernetes === 'sandbox' ? undefined : shared);
   const watched = watch(stage);
   after(async () => {
     await watched.stop();

@@ -10,10 +10,12 @@ import {
 import type { Decision } from '../../../libs/engine/decision.ts';
 import { externalPort, ports } from '../../../libs/engines/kafka/begin.ts';
 import { connectKafka } from '../../../libs/engines/kafka/client.ts';
-import { tlsOptions } from '../../../libs/engines/kafka/connection.ts';
+import { speakTo, tlsOptions } from '../../../libs/engines/kafka/connection.ts';
+import { ofBroker } from '../../../libs/engines/kafka/questions.ts';
 import { kafkaSpec } from '../../../libs/engines/kafka/resource.ts';
 import type { BrokersFact, KafkaFacts } from '../../../libs/engines/kafka/said.ts';
 import { servers } from '../../../libs/engines/kafka/servers.ts';
+import { settingsOf } from '../../../libs/engines/kafka/topic-requests.ts';
 import { usersPort } from '../../../libs/engines/kafka/users-listener.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/credentials.ts';
@@ -66,6 +68,24 @@ export const kafkaLife: Life = {
   },
   copy: { spec: { members: 2 }, members: 2 },
   upgrade: { spec: { version: newer }, version: newer },
+  configChange: {
+    config: { 'num.partitions': 2 },
+    isIn: (endpoint) =>
+      speakTo(
+        endpoint.replace(/:\d+$/, ''),
+        AbortSignal.timeout(3000),
+        undefined,
+      )(ports.client, async (connection, kafka) => {
+        // A broker tells its own settings alone, and refuses the numbers of the others.
+        const { brokers } = await metadataV12.api.async(connection, [], false, false);
+        const asked = brokers.map(({ nodeId }) =>
+          settingsOf(connection, kafka, [
+            { resourceType: ofBroker, resourceName: String(nodeId), configurationKeys: ['num.partitions'] },
+          ]),
+        );
+        return [...(await Promise.any(asked)).values()].join() === '2';
+      }),
+  },
   services: (members, spec) => ('externalAccess' in spec ? 3 + members : 2),
   port: ports.client,
   hasTls: 'alone',
@@ -93,11 +113,13 @@ export const kafkaLife: Life = {
 /** The addresses of these members, by their numbers. */
 export const membersOf = (pods: KubeObject[]): Map<number, string> =>
   new Map(
-    pods.filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined).flatMap((pod) =>
-      addressesOf([pod], 0).map(
-        (address) => [Number(pod.metadata.labels?.[labels.member]), address.replace(/:0$/, '')] as const,
+    pods
+      .filter(({ metadata }) => metadata.labels?.[labels.member] !== undefined)
+      .flatMap((pod) =>
+        addressesOf([pod], 0).map(
+          (address) => [Number(pod.metadata.labels?.[labels.member]), address.replace(/:0$/, '')] as const,
+        ),
       ),
-    ),
   );
 
 /** What brokers have told the last pass that heard them. */

@@ -1,3 +1,4 @@
+import { command } from '../../../libs/engines/zookeeper/client.ts';
 import { servers } from '../../../libs/engines/zookeeper/servers.ts';
 import { int, openSession, type Session, text, types } from '../../../libs/engines/zookeeper/session.ts';
 import type { TrustedName } from '../../../libs/members/credentials.ts';
@@ -24,6 +25,13 @@ export const zookeeperLife: Life = {
   copy: { spec: { members: 3 }, members: 3 },
   isSlow: true,
   upgrade: { spec: { version: newer }, version: newer },
+  configChange: {
+    config: { maxSessionTimeout: 44_000 },
+    isIn: async (endpoint) =>
+      (await command(endpoint.replace(/:\d+$/, ''), 'conf', AbortSignal.timeout(3000))).includes(
+        'maxSessionTimeout=44000',
+      ),
+  },
   port: 2181,
   hasTls: true,
   connect: connectServer,
