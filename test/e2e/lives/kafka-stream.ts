@@ -9,6 +9,7 @@ import {
   produceV9,
 } from '@platformatic/kafka';
 import { messagesIn } from '../../../libs/engines/kafka/messages.ts';
+import { isRefusal, refusalsIn } from '../../../libs/engines/kafka/refusals.ts';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import { until } from '../../wait.ts';
 
@@ -86,7 +87,7 @@ export function startStream(reach: Reach, topic: string, count: number) {
     const leader = leaderOf(reach, topic, index);
     while (isOn) {
       await leader.ask(work).catch((error: unknown) => {
-        trouble = `${messageOf(error)} ${(error as AggregateError).errors ?? ''}`;
+        trouble = `${messageOf(error)} ${refusalsIn(error).map(({ apiId }) => apiId)}`;
         failed();
       });
       await pause(betweenMs);
@@ -101,7 +102,11 @@ export function startStream(reach: Reach, topic: string, count: number) {
       producer ??= await initProducerIdV4.api.async(connection, null, timeoutMs, -1n, -1);
       const sequences = new NumericMap([[`${topic}:${partition.index}`, next]]);
       const record = { topic, partition: partition.index, value: Buffer.from(String(next)) };
-      await produceV9.api.async(connection, all, timeoutMs, [record], { ...producer, sequences });
+      const sent = produceV9.api.async(connection, all, timeoutMs, [record], { ...producer, sequences });
+      await sent.catch((error: unknown) => {
+        // After a restart a broker knows the last message alone, which may be a later one. It does not take this one twice either.
+        if (next >= partition.confirmed || !isRefusal(error, 'OUT_OF_ORDER_SEQUENCE_NUMBER')) throw error;
+      });
       if (++next <= partition.confirmed) return;
       partition.confirmed = next;
       longestPauseMs = Math.max(longestPauseMs, performance.now() - confirmedAtMs);
