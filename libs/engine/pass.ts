@@ -1,4 +1,4 @@
-import { isError, QuorateError } from '../errors/catalogue.ts';
+import { QuorateError } from '../errors/catalogue.ts';
 import { resourceTypeOf } from '../kube/definition.ts';
 import { type ClusterKey, formatKey } from '../kube/key.ts';
 import type { Kube } from '../kube/kube.ts';
@@ -9,6 +9,7 @@ import type { Engine, StepAction } from './contract.ts';
 import { decide } from './decide.ts';
 import { type Decision, decisionFormat } from './decision.ts';
 import { whyUnfit } from './fit.ts';
+import { patchAsRead } from './patch.ts';
 import { leftAlone, notOurs, type Scope } from './scope.ts';
 import { redact } from './secrets.ts';
 
@@ -113,22 +114,9 @@ export async function runPass(options: PassOptions): Promise<Decision> {
 
 /** Writes annotations on the resource, unless it has changed since it was read. */
 const annotate =
-  (type: ResourceType, { metadata: { uid, resourceVersion } }: KubeObject): StepAction =>
-  async (annotations, { key, kube, signal }) => {
-    try {
-      await kube.patch(
-        type,
-        key.namespace,
-        key.name,
-        { metadata: { uid, resourceVersion, annotations } },
-        signal,
-      );
-      return { outcome: 'done' };
-    } catch (error) {
-      if (!isError(error, 'KUBE_CONFLICT')) throw error;
-      return { outcome: 'moved', detail: 'the resource changed since it was read' };
-    }
-  };
+  (type: ResourceType, { metadata: { uid = '', resourceVersion } }: KubeObject): StepAction =>
+  (annotations, context) =>
+    patchAsRead(type, { metadata: { uid, resourceVersion, annotations } }, context);
 
 /** The resource, without its spec where that is being deleted anyway. Throws SPEC_UNFIT. */
 function fit(resource: KubeObject): KubeObject {

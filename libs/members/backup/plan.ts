@@ -1,12 +1,12 @@
 import { type Condition, labelsOf, type Plan, type Step } from '../../engine/contract.ts';
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import type { RecordNotes } from '../steps/notes.ts';
-import type { CreateObject, DeleteObject } from '../steps/objects.ts';
+import type { CreateObject } from '../steps/objects.ts';
 import type { BackupFacts, BackupPodFact, ClusterFact } from './facts.ts';
 import { clusterFolder, type Failed, type TakeJob, type Taken } from './job.ts';
 import type { Outcome } from './last.ts';
 import type { BackupNotes } from './notes.ts';
-import { jobPod } from './pod.ts';
+import { deletePods, jobPod } from './pod.ts';
 import { type BackupSpec, type BackupState, backupResource } from './resource.ts';
 import { sizeText } from './size.ts';
 import { isoSeconds, timeName } from './time-name.ts';
@@ -255,14 +255,6 @@ function closing(facts: BackupFacts, notes: BackupNotes, why: string): Plan {
 function ended(notes: BackupNotes, pods: BackupPodFact[]): Plan {
   return { ...outcome(notes), steps: deletePods(pods, 'it has done its work') };
 }
-
-const deletePods = (pods: BackupPodFact[], why: string): Step[] =>
-  pods
-    .filter(({ deleting }) => !deleting)
-    .map(({ name, uid }) => {
-      const args: DeleteObject = { type: 'pod', name, uid };
-      return { step: 'deletePod', subject: name, why: `pod ${name}: ${why}`, args };
-    });
 
 /** What there is to say of a backup that has ended. */
 function outcome({ ended: end, folder }: BackupNotes): Omit<Plan, 'steps'> {

@@ -1,7 +1,9 @@
+import type { Step } from '../../engine/contract.ts';
 import type { KubeObject, ObjectMeta } from '../../kube/object.ts';
 import { secretOf } from '../../store/place.ts';
 import { passwordSecretName } from '../password.ts';
-import type { BroughtProgram } from './facts.ts';
+import type { DeleteObject } from '../steps/objects.ts';
+import type { BackupPodFact, BroughtProgram } from './facts.ts';
 import {
   type BackupSource,
   type FetchJob,
@@ -206,3 +208,11 @@ export function jobVolumes({ to, encryption }: BackupPlace, clusterName: string)
     ...(to.claim ? [{ name: 'backups', persistentVolumeClaim: { claimName: to.claim.name } }] : []),
   ];
 }
+
+export function deletePod({ name, uid }: BackupPodFact, why: string): Step {
+  const args: DeleteObject = { type: 'pod', name, uid };
+  return { step: 'deletePod', subject: name, why: `pod ${name}: ${why}`, args };
+}
+
+export const deletePods = (pods: BackupPodFact[], why: string): Step[] =>
+  pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, why));

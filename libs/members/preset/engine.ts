@@ -1,5 +1,5 @@
-import type { ActContext, Engine, StepOutcome } from '../../engine/contract.ts';
-import { isError } from '../../errors/catalogue.ts';
+import type { ActContext, Engine } from '../../engine/contract.ts';
+import { patchAsRead } from '../../engine/patch.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { observePreset, readPreset } from './observe.ts';
 import { afterPreset, type PresetFacts, planner, presetIn, type TakePreset } from './plan.ts';
@@ -8,15 +8,8 @@ import type { PresetSpec } from './resource.ts';
 /** The same database, whose clusters take the preset that they name. For all others nothing changes. */
 export function withPresets(database: Engine): Engine {
   const { resource: definition, look } = database;
-  async function takePreset(patch: TakePreset, { key, kube, signal }: ActContext): Promise<StepOutcome> {
-    try {
-      await kube.patch(resourceTypeOf(definition), key.namespace, key.name, patch, signal);
-      return { outcome: 'done', object: { kind: definition.kind, name: key.name, uid: patch.metadata.uid } };
-    } catch (error) {
-      if (!isError(error, 'KUBE_CONFLICT')) throw error;
-      return { outcome: 'moved', detail: 'the resource changed since it was read' };
-    }
-  }
+  const takePreset = (patch: TakePreset, context: ActContext) =>
+    patchAsRead(resourceTypeOf(definition), patch, context);
   return {
     ...afterPreset(database),
     async observe(context) {

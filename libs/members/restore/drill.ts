@@ -3,12 +3,12 @@ import type { Counts } from '../../engine/copying.ts';
 import type { BackupPodFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last.ts';
 import type { TellCluster } from '../backup/plan.ts';
-import { jobPod } from '../backup/pod.ts';
+import { deletePod, jobPod } from '../backup/pod.ts';
 import type { CreateObject } from '../steps/objects.ts';
 import type { FoundSource, RestoreFacts, Target } from './plan.ts';
 import { engineName, ownerOf } from './resource.ts';
 import { waiting } from './status.ts';
-import { type Asked, deletePod } from './verify.ts';
+import type { Asked } from './verify.ts';
 
 /** For so long a backup may take to become a cluster and to be read there, in milliseconds, before it counts as one that cannot be restored. */
 export const drillTimeoutMs = 12 * 3_600_000;

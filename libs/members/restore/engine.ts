@@ -6,6 +6,7 @@ import {
   type ObserveContext,
   type StepOutcome,
 } from '../../engine/contract.ts';
+import { patchAsRead } from '../../engine/patch.ts';
 import { isError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import {
@@ -226,18 +227,12 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
   /** Asks the cluster, as it was seen, to put aside what it has and to begin with the backup. */
   async function replaceData(
     { kind, name, uid, resourceVersion, origin }: ReplaceData,
-    { kube, key, signal }: ActContext,
+    context: ActContext,
   ): Promise<StepOutcome> {
     const type = typeOf(kind);
     if (!type) throw new Error(`there is no kind ${kind}`);
     const metadata = { uid, resourceVersion, annotations: { [replacementAnnotation]: origin } };
-    try {
-      await kube.patch(type, key.namespace, name, { metadata }, signal);
-      return { outcome: 'done', object: { kind, name, uid } };
-    } catch (error) {
-      if (!isError(error, 'KUBE_CONFLICT')) throw error;
-      return { outcome: 'moved', detail: 'the cluster has changed since it was read' };
-    }
+    return patchAsRead(type, { metadata }, context, { namespace: context.key.namespace, name });
   }
 
   /** Makes the resource of the new cluster. Where somebody was faster, the next pass says so. */

@@ -3,12 +3,13 @@ import type { Counts } from '../../engine/copying.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import type { BackupPodFact, ClusterFact } from '../backup/facts.ts';
 import { formatOrigin, type Origin, originAnnotation } from '../backup/origin.ts';
+import { deletePod } from '../backup/pod.ts';
 import { drilled } from './drill.ts';
 import { noteEnd, type RestoreNotes } from './notes.ts';
 import { replaced } from './replace.ts';
 import { type Asking, engineName, ownerOf, type RestoreSpec, restoreResource } from './resource.ts';
 import { blocked, failed, served, waiting } from './status.ts';
-import { type Asked, deletePod, verified } from './verify.ts';
+import { type Asked, verified } from './verify.ts';
 
 export interface RestoreFacts {
   namespace: string;

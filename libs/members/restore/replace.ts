@@ -1,9 +1,10 @@
 import type { Plan } from '../../engine/contract.ts';
 import { formatOrigin } from '../backup/origin.ts';
+import { deletePod } from '../backup/pod.ts';
 import type { FoundSource, Target } from './plan.ts';
 import type { Asking, RestoreSpec } from './resource.ts';
 import { waiting } from './status.ts';
-import { type Asked, deletePod, over, verified } from './verify.ts';
+import { type Asked, over, verified } from './verify.ts';
 
 /** A backup replaces what a cluster has: only when it was read and found whole. The cluster does the rest. Pure. */
 

@@ -1,11 +1,11 @@
-import { labelsOf, type Plan, type Step } from '../../engine/contract.ts';
+import { labelsOf, type Plan } from '../../engine/contract.ts';
 import { digest } from '../../engine/digest.ts';
 import type { BackupPodFact } from '../backup/facts.ts';
 import type { LoadJob } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
-import { type JobPod, jobPod, sourceOf } from '../backup/pod.ts';
+import { deletePod, type JobPod, jobPod, sourceOf } from '../backup/pod.ts';
 import { amountOf } from '../quantity.ts';
-import type { CreateObject, DeleteObject } from '../steps/objects.ts';
+import type { CreateObject } from '../steps/objects.ts';
 import { noteEnd } from './notes.ts';
 import type { RestoreFacts } from './plan.ts';
 import { type Asking, ownerOf } from './resource.ts';
@@ -112,9 +112,4 @@ function verify(
   const why = `pod ${subject}: reads the backup before anything is done with it`;
   const args: CreateObject = { type: 'pod', object };
   return { ...waiting('Verifying', why, 'Running'), steps: [{ step: 'createPod', subject, why, args }] };
-}
-
-export function deletePod({ name, uid }: BackupPodFact, why: string): Step {
-  const args: DeleteObject = { type: 'pod', name, uid };
-  return { step: 'deletePod', subject: name, why: `pod ${name}: ${why}`, args };
 }

@@ -1,5 +1,5 @@
 import type { ActContext, Engine, StepOutcome } from '../../engine/contract.ts';
-import { isError } from '../../errors/catalogue.ts';
+import { patchAsRead } from '../../engine/patch.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { notesAnnotation } from '../notes.ts';
@@ -29,13 +29,7 @@ export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec,
 
     const { uid = '', resourceVersion } = present.metadata;
     const metadata = { uid, resourceVersion, annotations: { [upgradeAnnotation]: upgrade.metadata.uid } };
-    try {
-      await kube.patch(type, namespace, name, { metadata, spec: editTo(present, to) }, signal);
-      return { outcome: 'done', object: { kind, name, uid } };
-    } catch (error) {
-      if (!isError(error, 'KUBE_CONFLICT')) throw error;
-      return { outcome: 'moved', detail: 'the cluster has changed since it was read' };
-    }
+    return patchAsRead(type, { metadata, spec: editTo(present, to) }, context, { namespace, name });
   }
 
   return {

@@ -1,5 +1,5 @@
-import type { ActContext, Engine, StepOutcome } from '../../../engine/contract.ts';
-import { isError } from '../../../errors/catalogue.ts';
+import type { ActContext, Engine } from '../../../engine/contract.ts';
+import { patchAsRead } from '../../../engine/patch.ts';
 import { resourceTypeOf } from '../../../kube/definition.ts';
 import type { KubeObject } from '../../../kube/object.ts';
 import { backupEngine } from '../../../members/backup/engine.ts';
@@ -74,16 +74,8 @@ function finalizersOf(resource: KubeObject | undefined): string[] | null {
   return deletionTimestamp === undefined ? null : finalizers;
 }
 
-async function letGo(metadata: LetGo, { kube, key, signal }: ActContext): Promise<StepOutcome> {
-  const type = resourceTypeOf(etcdBackupResource);
-  try {
-    await kube.patch(type, key.namespace, key.name, { metadata }, signal);
-    return { outcome: 'done', object: { kind: type.kind, name: key.name, uid: metadata.uid } };
-  } catch (error) {
-    if (!isError(error, 'KUBE_CONFLICT')) throw error;
-    return { outcome: 'moved', detail: 'the resource changed since it was read' };
-  }
-}
+const letGo = (metadata: LetGo, context: ActContext) =>
+  patchAsRead(resourceTypeOf(etcdBackupResource), { metadata }, context);
 
 /** That operator never looks at one again of which it has said how it ended. */
 function isOver(resource: KubeObject | undefined): boolean {

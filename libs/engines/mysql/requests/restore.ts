@@ -1,14 +1,15 @@
 import { z } from 'zod';
-import type { Answer, Plan, ResourceDefinition, Step } from '../../../engine/contract.ts';
+import type { Answer, Plan, ResourceDefinition } from '../../../engine/contract.ts';
 import { observedStatus } from '../../../engine/status.ts';
 import type { BackupPodFact, ClusterFact } from '../../../members/backup/facts.ts';
 import type { Origin } from '../../../members/backup/origin.ts';
+import { deletePods } from '../../../members/backup/pod.ts';
 import { isoSeconds } from '../../../members/backup/time-name.ts';
 import { roleServiceName } from '../../../members/names.ts';
 import { noteEnd } from '../../../members/restore/notes.ts';
 import type { RestoreFacts } from '../../../members/restore/plan.ts';
 import { blocked, failed, served, waiting } from '../../../members/restore/status.ts';
-import { type Asked, deletePod, loaderName, verified } from '../../../members/restore/verify.ts';
+import { type Asked, loaderName, verified } from '../../../members/restore/verify.ts';
 import { named, oracleApi } from '../resource.ts';
 import { roles } from '../rules.ts';
 import { conditionsOf, leftAlone, scheduledMember, times } from './progress.ts';
@@ -105,9 +106,6 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
   );
   return 'plan' in found ? found.plan : closing(found.pod);
 }
-
-const deletePods = (pods: BackupPodFact[], why: string): Step[] =>
-  pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, why));
 
 /** Raise the version with every change of what is decided for the same facts. */
 export const planner = { name: asking.engine, version: 1, resource: mysqlRestoreResource, plan };
