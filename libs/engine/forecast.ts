@@ -33,11 +33,13 @@ const longestMs = 20 * 60_000;
 /**
  * Simulates forward: plan, act, let time pass, plan again, until nothing is done any more. Steps are those that
  * change something: one that finds nothing to do yet, e.g. a promotion too early, is tried again as in real passes.
- * `undefined` where the engine cannot simulate, or where the facts could not be read.
+ * `undefined` where the engine cannot simulate, or where the facts could not be read. `giveWay` is awaited after each moment: a
+ * simulation waits for nothing, so nothing else in the process would run.
  */
 export async function forecast<Spec, Facts>(
   engine: Pick<Engine<Spec, Facts>, 'plan' | 'margin' | 'simulate'>,
   observed: Observed<Spec, Facts>,
+  giveWay?: () => Promise<void>,
 ): Promise<Forecast | undefined> {
   const simulation = engine.simulate?.(observed);
   if (!simulation) return undefined;
@@ -45,13 +47,12 @@ export async function forecast<Spec, Facts>(
   const marginNow = async () => engine.margin?.(await simulation.facts());
   const margin = await marginNow();
   const steps: ForecastStep[] = [];
-  const noteMargin = async () => {
-    const last = steps.at(-1);
-    if (last) last.margin = narrower(last.margin, await marginNow());
-  };
   let lastStepMs = simulation.nowMs();
   for (;;) {
-    const plan = engine.plan(spec, await simulation.facts(), simulation.nowMs());
+    const facts = await simulation.facts();
+    const last = steps.at(-1);
+    if (last) last.margin = narrower(last.margin, engine.margin?.(facts));
+    const plan = engine.plan(spec, facts, simulation.nowMs());
     for (const planned of plan.steps) {
       const outcome = await simulation.act(planned);
       if (outcome === 'done') {
@@ -68,7 +69,7 @@ export async function forecast<Spec, Facts>(
       return { margin, steps, end, reason, message, blocked, marginAtEnd: await marginNow() };
     }
     simulation.tick();
-    await noteMargin();
+    await giveWay?.();
   }
 }
 

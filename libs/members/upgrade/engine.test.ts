@@ -31,14 +31,27 @@ function upgradeOf(asked: object = {}) {
   const kube = createMemoryKube();
   /** Who does not serve, whatever its status says. */
   const down = new Set<string>();
-  const database: Engine<z.infer<typeof spec>, { isDown: boolean }> = {
+  const database: Engine<z.infer<typeof spec>, { isDown: boolean; isHalfway?: true }> = {
     ...{ name: 'toy', version: 1, resource, owned: [], steps: {} },
     observe: async ({ key }) => ({ isDown: down.has(key.name) }),
-    plan: (given, { isDown }) => ({
+    plan: (given, { isDown, isHalfway }) => ({
       ...{ reason: 'Any', message: '', steps: [] },
       status: { currentVersion: given?.version, conditions: isDown ? [] : [holding('Available')] },
       ...(given?.version === '9' && { blocked: { rule: '', evidence: 'too far', action: '' } }),
+      ...(given?.version === '8' &&
+        isHalfway && { blocked: { rule: '', evidence: 'stuck halfway', action: '' } }),
     }),
+    simulate({ facts }) {
+      let passedMs = 0;
+      return {
+        facts: () => ({ ...facts, ...(passedMs > 0 && { isHalfway: true }) }),
+        nowMs: () => Date.now() + passedMs,
+        act: () => 'done',
+        tick() {
+          passedMs += minuteMs;
+        },
+      };
+    },
   };
   const engine = upgradeEngine([withPresets(database as Engine)]) as Engine;
   // Long ago, so that whatever is due by this clock is due by that of the machine.
@@ -189,6 +202,12 @@ test('nothing begins that would be blocked, and what has begun cannot be turned 
   const { after, edit } = await afterFirst();
   await edit({ waves: [10] });
   assert.match(await after(60), /^1 SpecChanged/);
+});
+
+test('nothing begins that would be blocked only on its way', async () => {
+  const { after, kube } = upgradeOf({ to: '8' });
+  assert.match(await after(), /^0 Foreseen: team\/c0: stuck halfway/);
+  assert.deepEqual(kube.writes, []);
 });
 
 test('it takes what is chosen and behind, and of other namespaces only what consents', async () => {

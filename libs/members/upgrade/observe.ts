@@ -1,6 +1,9 @@
+import { setImmediate } from 'node:timers/promises';
 import type { Engine, ObserveContext } from '../../engine/contract.ts';
 import { decide } from '../../engine/decide.ts';
 import { whyUnfit } from '../../engine/fit.ts';
+import { forecast } from '../../engine/forecast.ts';
+import { observeAhead } from '../../engine/observe-ahead.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ReadableKube } from '../../kube/kube.ts';
 import { mergePatch } from '../../kube/merge-patch.ts';
@@ -40,6 +43,12 @@ const isOfDrill = ({ metadata: { ownerReferences = [] } }: KubeObject): boolean 
 /** So many clusters are asked at a time. */
 const askedAtOnce = 5;
 
+/** For so long a pass foresees whole upgrades, in milliseconds. A worker whose pass takes ten minutes counts as stuck. */
+const longestForeseeingMs = 5 * 60_000;
+
+/** What is wrong with a cluster that has the new version in its spec: is it well, is its next step blocked, or any step? */
+type Question = 'health' | 'next step' | 'all steps';
+
 export async function observeUpgrade(
   databases: readonly Engine[],
   context: ObserveContext,
@@ -60,9 +69,13 @@ export async function observeUpgrade(
 
   const waiting = chosen.filter((cluster) => about.includes(nameOf(cluster)));
   const answers: string[] = [];
+  const beganMs = performance.now();
   while (waiting.length > 0) {
+    // One that is blocked refuses the upgrade, and a forecast costs up to a second.
+    const isWorthIt = answers.length === 0 && performance.now() - beganMs < longestForeseeingMs;
+    const ahead = isWorthIt ? 'all steps' : 'next step';
     const some = waiting.splice(0, askedAtOnce).map(async (cluster) => {
-      const problem = await ask(database, editedTo(cluster, spec.to), notes !== null, context);
+      const problem = await ask(database, editedTo(cluster, spec.to), notes ? 'health' : ahead, context);
       return problem === undefined ? [] : [`${nameOf(cluster)}: ${problem}`];
     });
     answers.push(...(await Promise.all(some)).flat());
@@ -70,29 +83,31 @@ export async function observeUpgrade(
   return { ...facts, answers };
 }
 
-/** What a pass of this cluster would find wrong at present: what blocks it, and on demand whatever else is not well. */
+/** What passes of this cluster would find wrong. A block at present is an answer to every question. */
 async function ask(
   database: Engine,
   resource: KubeObject,
-  mustBeWell: boolean,
+  question: Question,
   context: ObserveContext,
 ): Promise<string | undefined> {
   const { kube, signal } = context;
   const { namespace = '', name, generation = 0 } = resource.metadata;
   const unfit = whyUnfit(resource['spec']);
   if (unfit !== undefined) return unfit;
-  const facts = await database.observe({
-    key: { engine: database.name, namespace, name },
-    kube,
-    resource,
-    signal,
-  });
-  const { plan } = decide(database, { spec: resource['spec'], deleting: false, facts, nowMs: Date.now() });
+  const key = { engine: database.name, namespace, name };
+  const { facts, objects } = await observeAhead(database, { key, kube, resource, signal }, true);
+  const nowMs = Date.now();
+  const { spec, plan } = decide(database, { spec: resource['spec'], deleting: false, facts, nowMs });
   // The rules of the database speak only once the preset is taken.
   if (plan.reason === presetReasons.taking)
-    return ask(database, mergePatch(resource, plan.steps[0]?.args) as KubeObject, mustBeWell, context);
+    return ask(database, mergePatch(resource, plan.steps[0]?.args) as KubeObject, question, context);
   if (plan.blocked) return plan.blocked.evidence;
-  return mustBeWell
-    ? healthOf(resource, { ...plan.status, observedGeneration: generation }).unwell
-    : undefined;
+  if (question === 'health')
+    return healthOf(resource, { ...plan.status, observedGeneration: generation }).unwell;
+  if (question === 'next step' || !database.simulate) return undefined;
+  const giveWay = () => setImmediate(undefined, { signal });
+  const foreseen = await forecast(database, { spec, resource, facts, objects, nowMs }, giveWay);
+  if (!foreseen) return `it cannot be foreseen: ${plan.message}`;
+  if (foreseen.end === 'rests') return undefined;
+  return foreseen.blocked?.evidence ?? `it would not come to rest: ${foreseen.message}`;
 }

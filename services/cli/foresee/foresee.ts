@@ -2,6 +2,7 @@ import type { StandingBlock } from '../../../libs/engine/blocked.ts';
 import type { Condition, Engine, Margin, Plan } from '../../../libs/engine/contract.ts';
 import { decide } from '../../../libs/engine/decide.ts';
 import { type Forecast, forecast } from '../../../libs/engine/forecast.ts';
+import { observeAhead } from '../../../libs/engine/observe-ahead.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
@@ -68,12 +69,12 @@ interface Edit {
 async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
   const { kube, now, signal } = looking;
   const { engine, key, present, resource, edit, changes } = edited;
-  const memory = remembering(kube);
   const observed = resource && withPresentCommands(engine, resource, present);
-  const look = () => engine.observe({ key, kube: memory.kube, resource: observed, signal });
-  let facts = await look();
-  // The first questions of a process are its slowest: nobody is taken for silent who has not been asked twice.
-  if (present && engine.margin?.(facts)?.away.length !== 0) facts = await look();
+  const { facts, objects } = await observeAhead(
+    engine,
+    { key, kube, resource: observed, signal },
+    present !== undefined,
+  );
   const nowMs = now();
   const given = (of: KubeObject | undefined) => ({
     spec: of && (of['spec'] ?? {}),
@@ -92,7 +93,7 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
   const found =
     plan.reason === 'InvalidSpec' || plan.reason === presetReasons.refused
       ? asItIs(plan, engine.margin?.(facts))
-      : await forecast(engine, { spec, resource, facts, objects: memory.objects(), nowMs });
+      : await forecast(engine, { spec, resource, facts, objects, nowMs });
   if (!found) throw new QuorateError('PLAN_UNFORESEEN', plan.message);
   const { blocked, ...rest } = found;
   const since = sinceWhen(present, found.reason);
@@ -118,29 +119,6 @@ function withPresentCommands(
   const fieldsOf = (resource: KubeObject | undefined, areCommands: boolean) =>
     Object.entries(resource?.['spec'] ?? {}).filter(([name]) => commandFields.includes(name) === areCommands);
   return { ...edited, spec: Object.fromEntries([...fieldsOf(edited, false), ...fieldsOf(present, true)]) };
-}
-
-/** The kube, and all that was read from it. */
-function remembering(kube: ReadableKube): { kube: ReadableKube; objects(): KubeObject[] } {
-  const read = new Map<string, KubeObject>();
-  const remember = (object: KubeObject) => void read.set(object.metadata.uid ?? '', object);
-  return {
-    objects: () => [...read.values()],
-    kube: {
-      id: kube.id,
-      exec: kube.exec,
-      async get(...asked) {
-        const object = await kube.get(...asked);
-        if (object) remember(object);
-        return object;
-      },
-      async list(type, options) {
-        const listed = await kube.list(type, options);
-        for (const item of listed.items) remember({ ...item, kind: type.kind });
-        return listed;
-      },
-    },
-  };
 }
 
 /** The forecast for a plan by which nothing is ever done. */

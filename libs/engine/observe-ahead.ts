@@ -1,0 +1,40 @@
+import type { ReadableKube } from '../kube/kube.ts';
+import type { KubeObject } from '../kube/object.ts';
+import type { Engine, ObserveContext, Observed } from './contract.ts';
+
+/** What a forecast begins with: the facts, and all that was read for them. `isThere`: the cluster has members that could answer. */
+export async function observeAhead(
+  engine: Engine,
+  context: ObserveContext,
+  isThere: boolean,
+): Promise<Pick<Observed, 'facts' | 'objects'>> {
+  const memory = remembering(context.kube);
+  const look = () => engine.observe({ ...context, kube: memory.kube });
+  let facts = await look();
+  // The first questions of a process are its slowest: nobody is taken for silent who has not been asked twice.
+  if (isThere && engine.margin?.(facts)?.away.length !== 0) facts = await look();
+  return { facts, objects: memory.objects() };
+}
+
+/** The kube, and all that was read from it. */
+function remembering(kube: ReadableKube): { kube: ReadableKube; objects(): KubeObject[] } {
+  const read = new Map<string, KubeObject>();
+  const remember = (object: KubeObject) => void read.set(object.metadata.uid ?? '', object);
+  return {
+    objects: () => [...read.values()],
+    kube: {
+      id: kube.id,
+      exec: kube.exec,
+      async get(...asked) {
+        const object = await kube.get(...asked);
+        if (object) remember(object);
+        return object;
+      },
+      async list(type, options) {
+        const listed = await kube.list(type, options);
+        for (const item of listed.items) remember({ ...item, kind: type.kind });
+        return listed;
+      },
+    },
+  };
+}
