@@ -140,7 +140,7 @@ export const values = z.strictObject({
       .boolean()
       .default(false)
       .describe(
-        'Whether workers may run commands in pods, as an App with `role` or `leave` asks for. Who may do that can read all that a pod can.',
+        'Whether workers may run commands in pods, as an App with `role` or `leave` asks for. Usage then measures how full claims are. Who may do that can read all that a pod can.',
       ),
     autoscaling,
     resources: resources({ cpu: '100m', memory: '160Mi' }, { cpu: '2', memory: '512Mi' }),
@@ -182,7 +182,7 @@ export const values = z.strictObject({
       .describe('Ports of the Kubernetes API, as its service names it and as it listens.'),
   }),
   usage: group('What clusters ask for and use (docs/usage.md).', {
-    everyMinutes: z.int().min(0).max(60).default(0).describe('How often a sample is taken; 0: never.'),
+    everyMinutes: z.int().min(0).max(60).default(15).describe('How often a sample is taken; 0: never.'),
   }),
   serviceMonitor: group('Metrics for the Prometheus operator.', {
     enabled: z

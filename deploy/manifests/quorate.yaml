@@ -6919,6 +6919,10 @@ rules:
   - apiGroups: [cert-manager.io]
     resources: [certificaterequests]
     verbs: [get]
+  # To note what members use.
+  - apiGroups: [metrics.k8s.io]
+    resources: [pods]
+    verbs: [list]
   # To tell a member that is down from one whose node is.
   - apiGroups: [""]
     resources: [nodes]
@@ -7115,6 +7119,8 @@ spec:
               value: "redis://127.0.0.1:6379"
             - name: QUORATE_CONCURRENCY
               value: "20"
+            - name: QUORATE_USAGE_MS
+              value: "900000"
             - name: QUORATE_IMAGE
               value: "quorate:0.1.0"
             - name: QUORATE_CLUSTER_WIDE

@@ -57,7 +57,7 @@ export function decisionSubject(kube: string, key: ClusterKey): string {
   return [decisionsPrefix, ...[kube, key.engine, key.namespace, key.name].map(token)].join('.');
 }
 
-/** Samples of usage are kept beside the decisions, and as long. No kube has such an id, so no reader of decisions gets them. */
+/** Samples of usage are kept beside the decisions, and as long. No kube has such an id, so no filter of decisions has them. */
 export const usageSubject = (kube: string): string => `${decisionsPrefix}._usage.${token(kube)}`;
 
 /** The kube and the key of a decision's subject, or `undefined` where the text is no such subject. */
@@ -94,6 +94,9 @@ export function objectFilter(kube: string, namespace: string, resource: string, 
 export function decisionFilter(kube: string, key?: ClusterKey): string {
   return key === undefined ? `${decisionsPrefix}.${token(kube)}.>` : decisionSubject(kube, key);
 }
+
+/** The decisions of every kube. Their stream has samples of usage, too. */
+export const allDecisionsFilter = `${decisionsPrefix}.*.*.*.*`;
 
 function token(name: string): string {
   if (name === '' || /[\s*>_]/.test(name)) {

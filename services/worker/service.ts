@@ -1,5 +1,6 @@
 import { connectBus } from '../../libs/bus/bus.ts';
 import { retentionOf } from '../../libs/bus/retention.ts';
+import { mainChannel } from '../../libs/engine/channel.ts';
 import type { Engine } from '../../libs/engine/contract.ts';
 import type { WatchableKube } from '../../libs/kube/client.ts';
 import { serveKubes } from '../../libs/kube/registered/serve.ts';
@@ -41,7 +42,12 @@ export function workerService(engines: Engine[]): Service<typeof workerSettings>
       ...{ name: `worker ${instance}`, streams: retentionOf(config), log, signal },
     });
     const observed = workerMetrics(metrics, bus);
-    const usage = { everyMs: config.QUORATE_USAGE_MS ?? 0, latest: usageMetrics(metrics) };
+    const usage = {
+      // The main release counts the clusters of all channels.
+      everyMs: config.QUORATE_CHANNEL === mainChannel ? config.QUORATE_USAGE_MS : 0,
+      mayExec: config.QUORATE_USAGE_EXEC === 'true',
+      latest: usageMetrics(metrics),
+    };
     const digestKey = digestKeyOf(config);
     const access = redisAccess(config);
     const outage = shareOutage(createOutage(log, 'Redis', access.url));

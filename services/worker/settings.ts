@@ -44,11 +44,15 @@ export const workerSettings = settings.extend({
   QUORATE_USAGE_MS: z.coerce
     .number()
     .int()
-    .min(1000)
     .max(3_600_000)
-    .optional()
+    .refine((everyMs) => everyMs === 0 || everyMs >= 1000, 'use 0, or at least 1000')
+    .default(900_000)
+    .describe('How often a sample is taken of what clusters ask for and use, in milliseconds; 0: never.'),
+  QUORATE_USAGE_EXEC: z
+    .enum(['true', 'false'])
+    .default('false')
     .describe(
-      'How often a sample is taken of what clusters ask for and use, in milliseconds; without it, never.',
+      'Whether a sample runs `du` in members, to tell how full their claims are. That takes the right to `pods/exec`.',
     ),
   QUORATE_RESYNC_MS: z.coerce
     .number()

@@ -6,10 +6,11 @@ import { describeError } from '../../libs/errors/catalogue.ts';
 import { parseKey } from '../../libs/kube/key.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { readAs } from '../../libs/members/backup/notes.ts';
-import { takeSample } from '../../libs/members/usage/holdings.ts';
+import { takeSample } from '../../libs/members/usage/measure.ts';
 import {
   type Measure,
   measures,
+  meterOf,
   overdueAtMs,
   type UsageSample,
   usageSample,
@@ -31,15 +32,29 @@ export async function sampleUsage(options: {
   bus: Bus;
   tasks: Tasks;
   everyMs: number;
+  mayExec: boolean;
   latest: Map<string, UsageSample>;
   log: Log;
   signal: AbortSignal;
 }): Promise<void> {
-  const { kube, engines, bus, tasks, everyMs, latest, log, signal } = options;
-  const store = async () => bus.publishUsage(kube.id, await takeSample(kube, engines, { everyMs, signal }));
-  while (!signal.aborted) {
+  const { kube, engines, bus, tasks, everyMs, mayExec, latest, log, signal } = options;
+  async function store(): Promise<void> {
     try {
-      if (bus.connected()) await tasks.takeTurn('usage', everyMs, store);
+      await bus.publishUsage(kube.id, await takeSample(kube, engines, { everyMs, mayExec, signal }));
+    } catch (error) {
+      const { retryable, message } = describeError(error);
+      if (retryable || signal.aborted) throw error;
+      // The turn is over all the same: to list everything again at once would cure nothing.
+      log.warn({ reason: message }, 'no sample of usage was taken');
+    }
+  }
+  for (;;) {
+    // Also at the start, when there is more urgent work, and the kinds may be yet to be installed.
+    await wait(Math.min(everyMs, askEveryMs), signal);
+    if (signal.aborted) break;
+    if (!bus.connected()) continue;
+    try {
+      await tasks.takeTurn('usage', everyMs, store);
       const stored = bus.read({ stream: 'decisions', filter: usageSubject(kube.id), lastOnly: true, signal });
       for await (const { payload } of stored) {
         const sample = readAs(usageSample, payload);
@@ -48,11 +63,19 @@ export async function sampleUsage(options: {
     } catch (error) {
       // What is down is logged by whoever found it down; the turn is due again the next time.
       const { retryable, message } = describeError(error);
-      log[retryable ? 'debug' : 'warn']({ reason: message }, 'no sample of usage was taken');
+      log[retryable || signal.aborted ? 'debug' : 'warn'](
+        { reason: message },
+        'no sample of usage was taken',
+      );
     }
-    await wait(Math.min(everyMs, askEveryMs), signal);
   }
   latest.delete(kube.id);
+}
+
+function isMeasured({ lacks }: UsageSample, key: string, measure: Measure): boolean {
+  const meter = meterOf[measure];
+  const lack = meter && lacks[meter];
+  return !lack || lack.keys?.includes(key) === false;
 }
 
 /** Metrics of the samples that are put into the map that this returns, by kube. One that is overdue tells nothing. */
@@ -61,24 +84,29 @@ export function usageMetrics(registry: Registry): Map<string, UsageSample> {
   const gauge = (name: string, what: string, shown: Measure[]) =>
     new Gauge({
       name,
-      help: `${what}, by kube, cluster_namespace, engine, cluster and measure: ${shown.join(', ')}; only where usage is sampled, the same from every worker`,
+      help: `${what}, by kube, cluster_namespace, engine, cluster and measure: ${shown.join(', ')}; what was not wholly measured is left out; the same from every worker`,
       labelNames: ['kube', 'cluster_namespace', 'engine', 'cluster', 'measure'],
       registers: [registry],
       collect() {
         this.reset();
         for (const [kube, sample] of latest) {
           if (overdueAtMs(sample) < Date.now()) continue;
-          const known = shown.filter((measure) => !(sample.unmeasured && measure.endsWith('Used')));
           for (const [key, amounts] of Object.entries(sample.clusters)) {
             const { engine = '', namespace = '', name: cluster = '' } = parseKey(key) ?? {};
             const whose = { kube, cluster_namespace: namespace, engine, cluster };
-            for (const measure of known)
+            for (const measure of shown.filter((each) => isMeasured(sample, key, each)))
               this.set({ ...whose, measure }, amounts[measures.indexOf(measure)] ?? 0);
           }
         }
       },
     });
-  gauge('quorate_usage_bytes', 'What a cluster holds', ['memoryAsked', 'memoryUsed', 'storage', 'backups']);
+  gauge('quorate_usage_bytes', 'What a cluster holds', [
+    'memoryAsked',
+    'memoryUsed',
+    'storageAsked',
+    'storageUsed',
+    'backups',
+  ]);
   gauge('quorate_usage_cores', 'The processors of a cluster', ['cpuAsked', 'cpuUsed']);
   return latest;
 }

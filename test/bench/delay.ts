@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Bus, connectBus } from '../../libs/bus/bus.ts';
+import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { createLog } from '../../libs/service/log.ts';
 import { until } from '../wait.ts';
@@ -57,7 +58,14 @@ function follow(bus: Bus, since: Date, signal: AbortSignal) {
   const stamped = new Map<string, number>();
   const begun = new Map<string, number>();
   const read = async (stream: 'events' | 'decisions', take: (message: string) => void) => {
-    for await (const { payload } of bus.read({ stream, since, follow: true, signal })) take(payload);
+    for await (const { payload } of bus.read({
+      stream,
+      ...(stream === 'decisions' && { filter: allDecisionsFilter }),
+      since,
+      follow: true,
+      signal,
+    }))
+      take(payload);
   };
   const reading = Promise.all([
     read('events', (text) => {

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Bus, connectBus } from '../../libs/bus/bus.ts';
+import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
 import { type Decision, readDecision } from '../../libs/engine/decision.ts';
 import { redact } from '../../libs/engine/secrets.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
@@ -53,7 +54,13 @@ export async function measureRecording(options: {
 
 async function payloads(bus: Bus, stream: 'events' | 'decisions', since: Date, signal: AbortSignal) {
   const found: string[] = [];
-  for await (const { payload } of bus.read({ stream, since, signal })) found.push(payload);
+  for await (const { payload } of bus.read({
+    stream,
+    ...(stream === 'decisions' && { filter: allDecisionsFilter }),
+    since,
+    signal,
+  }))
+    found.push(payload);
   return found;
 }
 

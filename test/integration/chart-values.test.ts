@@ -97,6 +97,21 @@ describe('the values of the chart', () => {
     assert.deepEqual(await mayRun({ exec: true }), ['ClusterRole quorate-quorate-worker']);
   });
 
+  test('samples usage unless that is turned off, and measures claims where workers may run commands', async () => {
+    const sampling = async (given: object) => {
+      const objects = await render(given);
+      const environment = workloadsOf(objects).flatMap(
+        ({ spec }) => spec.template.spec.containers[0]?.env ?? [],
+      );
+      const settings = environment
+        .filter(({ name }) => name.startsWith('QUORATE_USAGE'))
+        .map(({ value }) => value);
+      return [...settings, JSON.stringify(objects).includes('metrics.k8s.io')];
+    };
+    assert.deepEqual(await sampling({ worker: { exec: true } }), ['900000', 'true', true]);
+    assert.deepEqual(await sampling({ usage: { everyMinutes: 0 } }), ['0', false]);
+  });
+
   test('has budgets in the version that the Kubernetes knows', async () => {
     for (const [kubeVersion, apiVersion, evicts] of [
       ['1.20.2', 'policy/v1beta1', undefined],

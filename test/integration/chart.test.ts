@@ -40,7 +40,7 @@ const cases: [what: string, rendering: Parameters<typeof render>][] = [
   ['traces', [{ tracing: { endpoint: 'http://collector:4318', share: 0.1, existingSecret: 'headers' } }]],
   ['two namespaces', [{ namespaces: ['databases', 'more'], clusterWide: 'annotated' }]],
   ['several Kubernetes clusters', [{ kubes: { enabled: true }, namespaces: ['databases'] }]],
-  ['usage', [{ usage: { everyMinutes: 60 } }]],
+  ['no usage', [{ usage: { everyMinutes: 0 } }]],
   ['the console', [{ console: { enabled: true, fromNamespaces: ['ingress'] }, kubes: { enabled: true } }]],
   ['OpenShift', [{ runAsUser: null }]],
   ['nothing but the services', [{ ...existingServers, ...noExtras() }]],

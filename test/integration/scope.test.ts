@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { type Bus, connectBus } from '../../libs/bus/bus.ts';
+import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
 import type { Decision } from '../../libs/engine/decision.ts';
 import { etcdResource, etcdResourceType } from '../../libs/engines/etcd/resource.ts';
 import { connectKube, type WatchableKube } from '../../libs/kube/client.ts';
@@ -77,7 +78,11 @@ const cluster = (namespace: string, name: string, metadata: Partial<KubeObject['
 /** For each cluster, the kubes by whose records something was done to it, or would be said in its status. */
 async function actors(bus: Bus): Promise<Record<string, string>> {
   const found = new Map<string, Set<string>>();
-  for await (const { payload } of bus.read({ stream: 'decisions', signal: AbortSignal.timeout(limitMs) })) {
+  for await (const { payload } of bus.read({
+    stream: 'decisions',
+    filter: allDecisionsFilter,
+    signal: AbortSignal.timeout(limitMs),
+  })) {
     const { kube, key, plan, steps } = JSON.parse(payload) as Decision;
     if (steps.length > 0 || plan?.status) found.set(key, (found.get(key) ?? new Set()).add(kube));
   }
@@ -86,7 +91,11 @@ async function actors(bus: Bus): Promise<Record<string, string>> {
 
 async function reasons(bus: Bus, wantedKube: string, wantedKey: string): Promise<(string | undefined)[]> {
   const found: (string | undefined)[] = [];
-  for await (const { payload } of bus.read({ stream: 'decisions', signal: AbortSignal.timeout(limitMs) })) {
+  for await (const { payload } of bus.read({
+    stream: 'decisions',
+    filter: allDecisionsFilter,
+    signal: AbortSignal.timeout(limitMs),
+  })) {
     const { kube, key, plan } = JSON.parse(payload) as Decision;
     if (kube === wantedKube && key === wantedKey) found.push(plan?.reason);
   }

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { type Bus, connectBus } from '../../libs/bus/bus.ts';
+import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
 import type { Decision } from '../../libs/engine/decision.ts';
 import { etcdResource } from '../../libs/engines/etcd/resource.ts';
 import { connectKube } from '../../libs/kube/client.ts';
@@ -89,7 +90,11 @@ async function createWorld(t: TestContext): Promise<World> {
 
 async function decisions(bus: Bus): Promise<Decision[]> {
   const records: Decision[] = [];
-  for await (const { payload } of bus.read({ stream: 'decisions', signal: AbortSignal.timeout(10_000) })) {
+  for await (const { payload } of bus.read({
+    stream: 'decisions',
+    filter: allDecisionsFilter,
+    signal: AbortSignal.timeout(10_000),
+  })) {
     records.push(JSON.parse(payload));
   }
   return records;

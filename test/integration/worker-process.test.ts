@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { ServerResponse } from 'node:http';
 import { type TestContext, test } from 'node:test';
 import { connectBus } from '../../libs/bus/bus.ts';
+import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
 import { event, parts } from '../contract/bus-setup.ts';
 import { reply, startScriptedApi } from '../kube-api.ts';
 import { createTestLog } from '../log.ts';
@@ -82,7 +83,8 @@ test('asked to stop, it is no longer ready, finishes its pass, sends the record 
   const signal = AbortSignal.timeout(10_000);
   const bus = await connectBus({ url: nats.url, name: 'test', log: createTestLog(), signal });
   const records: string[] = [];
-  for await (const { payload } of bus.read({ stream: 'decisions', signal })) records.push(payload);
+  for await (const { payload } of bus.read({ stream: 'decisions', filter: allDecisionsFilter, signal }))
+    records.push(payload);
   await bus.close();
   assert.equal(records.length, 1);
   assert.equal(JSON.parse(records[0] ?? '').error, undefined);

@@ -96,6 +96,8 @@ export async function startStand(options: {
     // What Quorate can do is measured here, and not what it keeps to out of consideration for others.
     QUORATE_KUBE_REQUESTS_PER_SECOND: '100000',
     QUORATE_KUBE_BURST: '100000',
+    // What is counted here is what clusters cost. A sample lists everything, however many there are.
+    QUORATE_USAGE_MS: '0',
     ...common,
     NODE_COMPILE_CACHE: compileCache(),
     NODE_OPTIONS: [environment['NODE_OPTIONS'], heapOfPod(options.size)].filter(Boolean).join(' '),

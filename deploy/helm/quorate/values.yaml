@@ -92,8 +92,8 @@ worker:
   replicas: 2
   # How many database clusters one worker looks after at once.
   concurrency: 20
-  # Whether workers may run commands in pods, as an App with `role` or `leave` asks for. Who may do
-  # that can read all that a pod can.
+  # Whether workers may run commands in pods, as an App with `role` or `leave` asks for. Usage then
+  # measures how full claims are. Who may do that can read all that a pod can.
   exec: false
   # More workers while tasks wait for one; needs the size `replicated`.
   autoscaling:
@@ -279,7 +279,7 @@ networkPolicies:
 # What clusters ask for and use (docs/usage.md).
 usage:
   # How often a sample is taken; 0: never.
-  everyMinutes: 0
+  everyMinutes: 15
 
 # Metrics for the Prometheus operator.
 serviceMonitor:

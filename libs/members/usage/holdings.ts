@@ -1,12 +1,11 @@
 import type { Engine } from '../../engine/contract.ts';
 import { formatKey } from '../../kube/key.ts';
 import type { ReadableKube } from '../../kube/kube.ts';
-import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../kube/object.ts';
+import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import { type BackupSpec, backupType } from '../backup/resource.ts';
 import { timeOf } from '../facts/objects.ts';
-import { answer } from '../observe.ts';
 import { amountOf } from '../quantity.ts';
-import { amountsOf, sum, type UsageSample } from './sample.ts';
+import { amountsOf } from './sample.ts';
 
 /** A pod, a claim or a backup that is there at present. */
 export interface Holding {
@@ -15,23 +14,53 @@ export interface Holding {
   /** Since when it is there, in milliseconds since 1970. */
   sinceMs: number;
   amounts: number[];
-  /** `<namespace>/<name>`, of a pod. */
+  /** `<namespace>/<name>`, of a pod that has a node. Any other uses nothing. */
   pod?: string;
+  /** Of a claim. */
+  claim?: { address: string; mount: Mount | undefined };
 }
 
-/** What metrics-server says that pods use. */
-export const podMetricsType: ResourceType = {
-  ...{ group: 'metrics.k8s.io', version: 'v1beta1', kind: 'PodMetrics', plural: 'pods', namespaced: true },
-};
+/** Where a running container has a claim. */
+interface Mount {
+  pod: { namespace: string; name: string; container: string };
+  path: string;
+}
 
-type Quantities = Record<string, string | number> | undefined;
+export type Quantities = Record<string, string | number> | undefined;
 
-const ours = { [labels.managedBy]: labels.managedByValue };
+interface PodSpec {
+  nodeName?: string;
+  containers: {
+    name: string;
+    resources?: { requests?: Quantities };
+    volumeMounts?: { name: string; mountPath: string }[];
+  }[];
+  volumes?: { name: string; persistentVolumeClaim?: { claimName: string } }[];
+}
 
-const total = (all: Quantities[], name: string): number =>
+export const ours = { [labels.managedBy]: labels.managedByValue };
+
+export const total = (all: Quantities[], name: string): number =>
   all.reduce((before, each) => before + (amountOf(String(each?.[name])) ?? 0), 0);
 
-const addressOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`;
+export const addressOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`;
+
+const phaseOf = (pod: KubeObject): string => (pod['status'] as { phase?: string } | undefined)?.phase ?? '';
+
+/** Each with the address of its claim. */
+function mountsOf(pod: KubeObject): [string, Mount][] {
+  if (phaseOf(pod) !== 'Running') return [];
+  const { namespace = '', name } = pod.metadata;
+  const { containers, volumes = [] } = pod['spec'] as PodSpec;
+  return containers.flatMap(({ name: container, volumeMounts = [] }) =>
+    volumeMounts.flatMap(({ name: volume, mountPath: path }): [string, Mount][] => {
+      const claim = volumes.find((each) => each.name === volume)?.persistentVolumeClaim?.claimName;
+      return claim === undefined
+        ? []
+        : [[`${namespace}/${claim}`, { pod: { namespace, name, container }, path }]];
+    }),
+  );
+}
 
 /** What Kubernetes itself tells: what is asked for, and nothing of what is used. Throws as `Kube.list` does. */
 export async function readHoldings(
@@ -49,16 +78,18 @@ export async function readHoldings(
     sinceMs: timeOf(creationTimestamp),
   });
   const ofPods = pods.items.flatMap((pod) => {
-    const { phase = '' } = (pod['status'] ?? {}) as { phase?: string };
-    if (['Succeeded', 'Failed'].includes(phase)) return [];
-    const { containers } = pod['spec'] as { containers: { resources?: { requests?: Quantities } }[] };
+    if (['Succeeded', 'Failed'].includes(phaseOf(pod))) return [];
+    const { containers, nodeName } = pod['spec'] as PodSpec;
     const asked = containers.map(({ resources }) => resources?.requests);
     const amounts = amountsOf({ cpuAsked: total(asked, 'cpu'), memoryAsked: total(asked, 'memory') });
-    return [{ ...whose(pod), amounts, pod: addressOf(pod) }];
+    return [{ ...whose(pod), amounts, ...(nodeName && { pod: addressOf(pod) }) }];
   });
+  const mounts = new Map(pods.items.flatMap(mountsOf));
   const ofClaims = claims.items.map((claim) => {
     const { resources } = claim['spec'] as { resources?: { requests?: Quantities } };
-    return { ...whose(claim), amounts: amountsOf({ storage: total([resources?.requests], 'storage') }) };
+    const amounts = amountsOf({ storageAsked: total([resources?.requests], 'storage') });
+    const address = addressOf(claim);
+    return { ...whose(claim), amounts, claim: { address, mount: mounts.get(address) } };
   });
   const ofBackups = backups.items.flatMap((backup) => {
     const { sizeBytes, completedAt } = (backup['status'] ?? {}) as {
@@ -72,24 +103,4 @@ export async function readHoldings(
     return [{ key, sinceMs: timeOf(completedAt), amounts: amountsOf({ backups: sizeBytes }) }];
   });
   return [...ofPods, ...ofClaims, ...ofBackups];
-}
-
-/** The same by cluster, with what the pods use where anybody tells that. */
-export async function takeSample(
-  kube: ReadableKube,
-  engines: readonly Pick<Engine, 'name' | 'resource'>[],
-  { everyMs, signal }: { everyMs: number; signal: AbortSignal },
-): Promise<UsageSample> {
-  const atMs = Date.now();
-  const holdings = await readHoldings(kube, engines, signal);
-  const metrics = await answer(() => kube.list(podMetricsType, { labels: ours, signal }));
-  const used = new Map((metrics.ok ? metrics.value.items : []).map((each) => [addressOf(each), each]));
-  const clusters: UsageSample['clusters'] = {};
-  for (const { key, amounts, pod = '' } of holdings) {
-    const containers = (used.get(pod)?.['containers'] ?? []) as { usage?: Quantities }[];
-    const usage = containers.map((container) => container.usage);
-    const measured = amountsOf({ cpuUsed: total(usage, 'cpu'), memoryUsed: total(usage, 'memory') });
-    clusters[key] = sum(clusters[key], sum(amounts, measured)).map((amount) => Number(amount.toFixed(6)));
-  }
-  return { atMs, everyMs, ...(!metrics.ok && { unmeasured: metrics.error }), clusters };
 }

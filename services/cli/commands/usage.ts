@@ -24,8 +24,8 @@ interface UsageOptions {
 }
 
 const help = `
-It adds up the samples that workers take where usage is turned on (docs/usage.md). For times
-without samples it counts what Kubernetes still has, and names these gaps on standard error.
+It adds up the samples that workers take (docs/usage.md). For times without samples it counts
+what Kubernetes still has. It names these gaps on standard error, and what was not measured.
 
 Examples:
   quorate usage --since 30d --by namespace
@@ -67,7 +67,7 @@ async function usage(options: UsageOptions): Promise<void> {
     },
   });
   // Names in Kubernetes have nothing that CSV would have to quote.
-  const rows = csv ? cellsOf(found, by, 6) : align(cellsOf(found, by, 2));
+  const rows = csv ? cellsOf(found, by, 9) : align(cellsOf(found, by, 2));
   for (const cells of rows) console.log(cells.join(csv ? ',' : '  ').trimEnd());
   for (const gap of found.gaps) console.error(gapLine(gap));
 }

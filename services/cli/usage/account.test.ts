@@ -6,9 +6,11 @@ import { account, hourMs } from './account.ts';
 import { cellsOf, gapLine } from './lines.ts';
 
 const key = 'app/shop/a';
-const sampleAt = (hours: number, cpuAsked: number, more: object = {}): UsageSample => ({
-  ...{ atMs: hours * hourMs, everyMs: hourMs / 2, ...more },
-  clusters: { [key]: amountsOf({ cpuAsked, cpuUsed: 'unmeasured' in more ? 0 : 1, storage: 2 ** 30 }) },
+const sampleAt = (hours: number, cpuAsked: number, lacks: UsageSample['lacks'] = {}): UsageSample => ({
+  ...{ atMs: hours * hourMs, everyMs: hourMs / 2, lacks },
+  clusters: {
+    [key]: amountsOf({ cpuAsked, cpuUsed: lacks.pods ? 0 : 1, storageAsked: 2 ** 31, storageUsed: 2 ** 30 }),
+  },
 });
 const wanted = { fromMs: 0, toMs: 5 * hourMs, isHourly: true, nameOf: (name: string) => name };
 
@@ -17,7 +19,7 @@ test('a sample counts until the next, and where that is missing, what still exis
     sampleAt(-0.25, 2),
     sampleAt(0.5, 4),
     sampleAt(1, 4),
-    sampleAt(4, 8, { unmeasured: 'none' }),
+    sampleAt(4, 8, { pods: { why: 'none' } }),
   ];
   const holdings = [{ key, sinceMs: 3.5 * hourMs, amounts: amountsOf({ cpuAsked: 8 }) }];
   const found = await account(samples, holdings, wanted);
@@ -26,15 +28,37 @@ test('a sample counts until the next, and where that is missing, what still exis
       .map((cells) => cells.join())
       .slice(1),
     [
-      '1970-01-01T00:00:00Z,app/shop/a,3.0,1.0,0.0,0.0,1.0,0.0,0.0',
-      '1970-01-01T01:00:00Z,app/shop/a,2.0,0.5,0.0,0.0,0.5,0.0,0.5',
-      '1970-01-01T03:00:00Z,app/shop/a,4.0,,0.0,,0.0,0.0,1.0',
-      '1970-01-01T04:00:00Z,app/shop/a,8.0,,0.0,,1.0,0.0,1.0',
+      '1970-01-01T00:00:00Z,app/shop/a,3.0,1.0,0.0,0.0,2.0,1.0,0.0,0.0,0.0,0.0',
+      '1970-01-01T01:00:00Z,app/shop/a,2.0,0.5,0.0,0.0,1.0,0.5,0.0,0.5,0.5,0.5',
+      '1970-01-01T03:00:00Z,app/shop/a,4.0,,0.0,,0.0,,0.0,1.0,1.0,1.0',
+      '1970-01-01T04:00:00Z,app/shop/a,8.0,,0.0,,2.0,1.0,0.0,0.0,1.0,0.0',
     ],
   );
   assert.match(
     found.gaps.map(gapLine).join('\n'),
     /^Gap from .*01:30:00Z to .*04:00:00Z: no samples.*\nGap from .*04:00:00Z to .*05:00:00Z: .* \(none\)\.$/,
+  );
+});
+
+test('a gap of one cluster is none of the others, and one that is made after a sample counts at once', async () => {
+  const [kept, young] = ['app/shop/kept', 'app/shop/young'];
+  const sample = sampleAt(0, 1, { claims: { why: 'no pod', keys: [kept] } });
+  sample.clusters[kept] = amountsOf({ storageAsked: 2 ** 30 });
+  const holdings = [key, young].map((each) => ({
+    key: each,
+    sinceMs: hourMs / 2,
+    amounts: amountsOf({ cpuAsked: 8 }),
+  }));
+  const found = await account([sample], holdings, { ...wanted, toMs: hourMs });
+  assert.deepEqual(
+    cellsOf(found, 'cluster', 0)
+      .map((cells) => cells.slice(1).join())
+      .slice(1),
+    ['app/shop/a,1,1,0,0,2,1,0,0,0,0', 'app/shop/kept,0,0,0,0,1,,0,0,0,1', 'app/shop/young,4,,0,,0,,0,0,1,1'],
+  );
+  assert.match(
+    found.gaps.map(gapLine).join('\n'),
+    /^.*memory were not measured for all of app\/shop\/young .*\n.*storage .* of app\/shop\/kept, app\/shop\/young \(no pod\)\.$/,
   );
 });
 

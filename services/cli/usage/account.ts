@@ -1,5 +1,11 @@
 import type { Holding } from '../../../libs/members/usage/holdings.ts';
-import { overdueAtMs, sum, type UsageSample } from '../../../libs/members/usage/sample.ts';
+import {
+  type Meter,
+  meters,
+  overdueAtMs,
+  sum,
+  type UsageSample,
+} from '../../../libs/members/usage/sample.ts';
 
 /** What was held for how long, from samples, and between them from what Kubernetes still has. Pure. */
 
@@ -17,8 +23,11 @@ export interface Row extends Period {
 }
 
 export interface Gap extends Period {
-  /** Why it is not known what was used, although there are samples; absent where there are none. */
-  unmeasured?: string | undefined;
+  /** There are no samples, or they lack what was used of pods or of claims. */
+  of: 'samples' | Meter;
+  why?: string;
+  /** Of the rows that lack something. Without it, that may be any. */
+  names?: string[] | undefined;
 }
 
 export interface Account {
@@ -58,18 +67,31 @@ export async function account(
     }
   }
 
-  /** Counts the time up to then by this sample, or without one by the holdings. */
+  function note(gap: Gap): void {
+    const last = gaps.findLast(({ of }) => of === gap.of);
+    if (last?.toMs === gap.fromMs && last.names?.join() === gap.names?.join()) last.toMs = gap.toMs;
+    else gaps.push(gap);
+  }
+
+  /** Counts the time up to then by this sample, and by the holdings what it knows nothing of. */
   function advance(untilMs: number, sample: UsageSample | undefined): void {
     const period = { fromMs: countedToMs, toMs: Math.min(untilMs, wanted.toMs) };
     if (period.toMs <= period.fromMs) return;
     countedToMs = period.toMs;
     for (const [key, amounts] of Object.entries(sample?.clusters ?? {})) count(key, amounts, period);
-    for (const { key, amounts, sinceMs } of sample ? [] : holdings)
+    const unsampled = holdings.filter(({ key, sinceMs }) => sinceMs < period.toMs && !sample?.clusters[key]);
+    for (const { key, amounts, sinceMs } of unsampled)
       count(key, amounts, { ...period, fromMs: Math.max(sinceMs, period.fromMs) });
-    if (sample && sample.unmeasured === undefined) return;
-    const last = gaps.at(-1);
-    if (last?.toMs === period.fromMs && (last.unmeasured === undefined) === !sample) last.toMs = period.toMs;
-    else gaps.push({ ...period, unmeasured: sample?.unmeasured });
+    if (!sample) {
+      note({ ...period, of: 'samples' });
+      return;
+    }
+    for (const of of meters) {
+      const { why, keys } = sample.lacks[of] ?? { why: 'made after the sample', keys: [] };
+      const lacking = keys?.concat(unsampled.map(({ key }) => key));
+      const names = lacking && [...new Set(lacking.flatMap((key) => wanted.nameOf(key) ?? []))].sort();
+      if (names?.length !== 0) note({ ...period, of, why, names });
+    }
   }
 
   let before: UsageSample | undefined;

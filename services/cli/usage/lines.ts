@@ -1,34 +1,59 @@
-import { measures } from '../../../libs/members/usage/sample.ts';
-import { type Account, type Gap, hourMs, type Period } from './account.ts';
+import { type Measure, measures, meterOf } from '../../../libs/members/usage/sample.ts';
+import { type Account, type Gap, hourMs, type Row } from './account.ts';
 
 /** An account as cells and sentences. Pure. */
 
 const timeOf = (atMs: number): string => `${new Date(atMs).toISOString().slice(0, 19)}Z`;
 
-const columns = [
-  ...['cpu_asked_core_hours', 'cpu_used_core_hours', 'memory_asked_gib_hours', 'memory_used_gib_hours'],
-  ...['storage_gib_hours', 'backups_gib_hours', 'gap_hours'],
+const amountColumns = Object.entries({
+  cpuAsked: 'cpu_asked_core_hours',
+  cpuUsed: 'cpu_used_core_hours',
+  memoryAsked: 'memory_asked_gib_hours',
+  memoryUsed: 'memory_used_gib_hours',
+  storageAsked: 'storage_asked_gib_hours',
+  storageUsed: 'storage_used_gib_hours',
+  backups: 'backups_gib_hours',
+} satisfies Record<Measure, string>) as [Measure, string][];
+
+const gapColumns: [Gap['of'], string][] = [
+  ['samples', 'gap_hours'],
+  ['pods', 'pods_gap_hours'],
+  ['claims', 'claims_gap_hours'],
 ];
+
+/** For how long the row lacks that. Without samples nothing was measured either. */
+function lackingMs(gaps: Gap[], { name, fromMs, toMs }: Row, what: Gap['of']): number {
+  return gaps.reduce((all, gap) => {
+    const sharedMs = Math.min(toMs, gap.toMs) - Math.max(fromMs, gap.fromMs);
+    const counts =
+      sharedMs > 0 && (gap.of === what || gap.of === 'samples') && (gap.names?.includes(name) ?? true);
+    return counts ? all + sharedMs : all;
+  }, 0);
+}
 
 /** The heading, and each row. What was used is empty where it was never measured. */
 export function cellsOf({ rows, gaps }: Account, by: string, digits: number): string[][] {
-  const unknownMs = ({ fromMs, toMs }: Period) =>
-    gaps.reduce((all, gap) => all + Math.max(0, Math.min(toMs, gap.toMs) - Math.max(fromMs, gap.fromMs)), 0);
   const cells = rows.map((row) => {
-    const gapMs = unknownMs(row);
-    const amounts = measures.map((measure, index) => {
-      if (measure.endsWith('Used') && gapMs === row.toMs - row.fromMs) return '';
-      return ((row.amountHours[index] ?? 0) / (measure.startsWith('cpu') ? 1 : 2 ** 30)).toFixed(digits);
+    const lacking = new Map(gapColumns.map(([what]) => [what, lackingMs(gaps, row, what)]));
+    const amounts = amountColumns.map(([measure]) => {
+      const amount = row.amountHours[measures.indexOf(measure)] ?? 0;
+      const meter = meterOf[measure];
+      if (meter && amount === 0 && lacking.get(meter) === row.toMs - row.fromMs) return '';
+      return (amount / (measure.startsWith('cpu') ? 1 : 2 ** 30)).toFixed(digits);
     });
-    return [timeOf(row.fromMs), row.name, ...amounts, (gapMs / hourMs).toFixed(digits)];
+    const hours = [...lacking.values()].map((durationMs) => (durationMs / hourMs).toFixed(digits));
+    return [timeOf(row.fromMs), row.name, ...amounts, ...hours];
   });
-  return [['from', by, ...columns], ...cells];
+  return [['from', by, ...[...amountColumns, ...gapColumns].map(([, column]) => column)], ...cells];
 }
 
-export function gapLine({ fromMs, toMs, unmeasured }: Gap): string {
-  const what =
-    unmeasured === undefined
-      ? 'no samples. Counted is only what still exists, as it asks now, since it was made.'
-      : `what pods used was not measured (${unmeasured}).`;
-  return `Gap from ${timeOf(fromMs)} to ${timeOf(toMs)}: ${what}`;
+export function gapLine({ fromMs, toMs, of, why, names }: Gap): string {
+  const more = names && names.length > 3 ? ` and ${names.length - 3} more` : '';
+  const whose = names ? ` for all of ${names.slice(0, 3).join(', ')}${more}` : '';
+  const what = {
+    samples: 'no samples. Counted is only what still exists, as it asks now, since it was made.',
+    pods: `used processor and memory were not measured${whose} (${why}).`,
+    claims: `used storage was not measured${whose} (${why}).`,
+  };
+  return `Gap from ${timeOf(fromMs)} to ${timeOf(toMs)}: ${what[of]}`;
 }

@@ -1,13 +1,14 @@
 {{- define "quorate.worker.rules" }}
 {{- include "quorate.worker.engineRules" . }}
-{{- if .Values.usage.everyMinutes }}
+{{- if and .Values.usage.everyMinutes (eq .Values.channel "main") }}
 # To note what members use.
 - apiGroups: [metrics.k8s.io]
   resources: [pods]
   verbs: [list]
 {{- end }}
 {{- if .Values.worker.exec }}
-# To ask the members of an App with its own commands. Servers up to 1.34 ask for "get", later ones for "create" as well.
+# To ask the members of an App with its own commands, and members how full their claims are.
+# Servers up to 1.34 ask for "get", later ones for "create" as well.
 - apiGroups: [""]
   resources: [pods/exec]
   verbs: [create, get]
@@ -24,9 +25,11 @@
 {{- include "quorate.digestSettings" . }}
 - name: QUORATE_CONCURRENCY
   value: {{ .Values.worker.concurrency | quote }}
-{{- with .Values.usage.everyMinutes }}
 - name: QUORATE_USAGE_MS
-  value: {{ mul . 60000 | quote }}
+  value: {{ mul .Values.usage.everyMinutes 60000 | quote }}
+{{- if .Values.worker.exec }}
+- name: QUORATE_USAGE_EXEC
+  value: "true"
 {{- end }}
 - name: QUORATE_IMAGE
   value: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
