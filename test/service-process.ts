@@ -20,9 +20,10 @@ export function startService(
   t: TestContext,
   [program = '', ...args]: string[],
   environment: Record<string, string | undefined>,
+  cwd?: string,
 ): ServiceProcess {
   const env = { ...environment, QUORATE_HTTP_PORT: '0' };
-  const child = spawn(program, args, { env, stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = spawn(program, args, { env, cwd, stdio: ['ignore', 'ignore', 'pipe'] });
   let output = '';
   child.stderr.on('data', (chunk) => {
     output += chunk;

@@ -6,8 +6,13 @@ import { join, resolve } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import { parse } from 'yaml';
-import { render, workloadsOf } from '../chart.ts';
+import { startStack } from '../../services/cli/processes/stack.ts';
+import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
+import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
+import { render, replicated, workloadsOf } from '../chart.ts';
 import { hasEnded } from '../child.ts';
+import { createKubectl } from '../e2e/bench/kubectl.ts';
+import { startService } from '../service-process.ts';
 import { until } from '../wait.ts';
 
 /** The package of docs/outside-engines.md, installed in a folder that has nothing else. */
@@ -31,9 +36,12 @@ await install('@acme/idler', block('js'));
 
 const main = resolve('services/cli/main.ts');
 const { KUBECONFIG: _kubeconfig, NATS_URL: _nats, REDIS_URL: _redis, ...inherited } = process.env;
-const having = (engines: string) => ({ cwd, env: { ...inherited, QUORATE_ENGINES: engines } });
-const quorate = async (args: string[], engines = '@acme/idler') =>
-  (await promisify(execFile)(process.execPath, [main, ...args], having(engines))).stdout;
+const having = (engines: string, more = {}) => ({
+  cwd,
+  env: { ...inherited, ...more, QUORATE_ENGINES: engines },
+});
+const quorate = async (args: string[], engines = '@acme/idler', more = {}) =>
+  (await promisify(execFile)(process.execPath, [main, ...args], having(engines, more))).stdout;
 
 test('quorate up runs a cluster of it, whose passes can be replayed', async (t) => {
   await writeFile(join(cwd, 'idler.yaml'), await quorate(['new', 'idler']));
@@ -59,8 +67,12 @@ test('the chart loads it in every service, with the rights for its kind', async 
   const { group, plural } = values.engines[0];
   assert.equal(parse(await quorate(['crd', 'idler'])).metadata.name, `${plural}.${group}`);
 
-  const objects = await render(values);
-  for (const { kind, spec } of workloadsOf(objects).filter((each) => each.kind === 'Deployment')) {
+  const objects = await render({ ...values, ...replicated });
+  const services = workloadsOf(objects).filter(({ metadata }) =>
+    /(watcher|worker|observer)$/.test(metadata.name),
+  );
+  assert.equal(services.length, 3);
+  for (const { kind, spec } of services) {
     const named = spec.template.spec.containers[0]?.env?.find(({ name }) => name === 'QUORATE_ENGINES');
     assert.equal(named?.value, '@acme/idler', kind);
   }
@@ -79,6 +91,60 @@ test('the chart loads it in every service, with the rights for its kind', async 
       );
     assert.deepEqual(rightsTo(group, plural), rightsTo('quorate.io', 'apps'), role.metadata.name);
   }
+});
+
+test('started as the chart says, it runs clusters that take a preset and are upgraded in waves', async (t) => {
+  const programs = await ensurePrograms(programsNeeded({ kube: false, nats: false, redis: false }), () => {});
+  const stack = await startStack({ dir: join(cwd, 'chart'), programs, environment: inherited, services: [] });
+  t.after(() => stack.stop());
+  const kubectl = createKubectl(programs.kubectl ?? 'kubectl', stack.kubeconfigPath);
+  const apply = (...items: object[]) => kubectl.feed('create', { apiVersion: 'v1', kind: 'List', items });
+  const objects = await render(parse(block('yaml')));
+  await apply(
+    parse(await quorate(['crd', 'idler'])),
+    ...objects.filter(({ kind }) => kind === 'CustomResourceDefinition'),
+  );
+  await kubectl.run('wait', '--for=condition=Established', 'crd', '--all');
+
+  // Only the places differ from a pod: that of Quorate's files, and those of the servers.
+  const containers = workloadsOf(objects).flatMap(({ spec }) => spec.template.spec.containers);
+  const { command, env = [] } = containers.find(({ name }) => name === 'operator') ?? assert.fail();
+  const places = { KUBECONFIG: stack.kubeconfigPath, NATS_URL: stack.natsUrl, REDIS_URL: stack.redisUrl };
+  const environment = { ...Object.fromEntries(env.map(({ name, value }) => [name, value])), ...places };
+  const args = command.slice(1).map((word) => word.replace(/^\/app/, process.cwd()));
+  startService(t, [process.execPath, ...args], environment, cwd);
+
+  const preset = { kind: 'Idler', values: { members: 1, version: '1.36' } };
+  const idler = { apiVersion: 'acme.example/v1alpha1', kind: 'Idler', spec: { preset: 'small' } };
+  await apply(
+    { apiVersion: 'quorate.io/v1alpha1', kind: 'Preset', metadata: { name: 'small' }, spec: preset },
+    ...['first', 'second'].map((name) => ({ ...idler, metadata: { name } })),
+  );
+  const images = () => kubectl.run('get', 'pods', '-o', 'jsonpath={.items[*].spec.containers[0].image}');
+  const wait = (condition: string, ...what: string[]) =>
+    kubectl.run('wait', `--for=condition=${condition}`, '--timeout=110s', ...what);
+  await wait('Available', 'idlers', '--all');
+  assert.equal(await images(), 'busybox:1.36 busybox:1.36');
+
+  const upgrade = [
+    'upgrade',
+    'idler',
+    '--to',
+    '1.37',
+    '--wave',
+    '1',
+    '--well-for',
+    '1s',
+    '--namespace',
+    'default',
+    '--yes',
+  ];
+  assert.match(
+    await quorate(upgrade, '@acme/idler', places),
+    /^Wave 2 +idler\/default\/second +1\.36 → 1\.37/m,
+  );
+  await wait('Complete', 'upgrades', '--all');
+  assert.equal(await images(), 'busybox:1.37 busybox:1.37');
 });
 
 test('what is missing, is no engine, or would take the clusters of another is refused at the start', async () => {

@@ -1,13 +1,15 @@
 import { openFleet } from './teams/fleet.ts';
+import { newResource } from './teams/new.ts';
 import { nextVersion } from './teams/next-version.ts';
 import { presets } from './teams/presets.ts';
-import { usage, usageSettings } from './teams/usage.ts';
+import { usage } from './teams/usage.ts';
 import { waves } from './teams/waves.ts';
 
 /** What a platform for many teams needs, told in chapters of the same thirty small clusters. */
 
-const fleet = await openFleet(usageSettings);
+const fleet = await openFleet();
 presets(fleet);
 waves(fleet);
 nextVersion(fleet);
+newResource(fleet);
 usage(fleet);

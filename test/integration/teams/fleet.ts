@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after } from 'node:test';
@@ -9,6 +9,8 @@ import { decisionFilter } from '../../../libs/bus/subjects.ts';
 import type { Decision } from '../../../libs/engine/decision.ts';
 import { appResource } from '../../../libs/engines/app/resource.ts';
 import { engines } from '../../../libs/engines/index.ts';
+import { postgresSpec } from '../../../libs/engines/postgres/resource.ts';
+import { servers as postgres } from '../../../libs/engines/postgres/servers.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
@@ -23,7 +25,9 @@ import {
 import { untilServed } from '../../../services/cli/follow/clusters.ts';
 import { startStack } from '../../../services/cli/processes/stack.ts';
 import { ensurePrograms } from '../../../services/cli/toolchain/ensure.ts';
+import { everyImage } from '../../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../../services/cli/toolchain/programs.ts';
+import { createKubectl } from '../../e2e/bench/kubectl.ts';
 import { createTestLog } from '../../log.ts';
 import { until } from '../../wait.ts';
 
@@ -45,20 +49,30 @@ export const conditionOf = (resource: KubeObject | undefined, type: string) =>
 
 export type Fleet = Awaited<ReturnType<typeof openFleet>>;
 
-/** A whole Quorate on the sandbox, which has the image `script` in the versions 1 and 2. It ends after the last test. */
-export async function openFleet(settings: Record<string, string> = {}) {
+/**
+ * A whole Quorate on the sandbox, with its default settings. The image `script` has the versions 1 and 2, and a 4 that crashes.
+ * It ends after the last test.
+ */
+export async function openFleet() {
   const dir = await mkdtemp(join(tmpdir(), 'quorate-teams-'));
   const programs = await ensurePrograms(programsNeeded({ kube: false, nats: false, redis: false }), () => {});
   const { KUBECONFIG: _kubeconfig, NATS_URL: _nats, REDIS_URL: _redis, ...inherited } = process.env;
   const image = { root: '/', programs: {} };
+  const { version } = postgresSpec.parse({});
+  const releases = Object.fromEntries(Object.entries(postgres.releases).filter(([each]) => each === version));
   const stack = await startStack({
-    ...{ dir, programs, workers: 1, environment: { ...inherited, ...settings } },
-    images: { 'script:1': image, 'script:2': image },
+    ...{ dir, programs, workers: 1, environment: inherited },
+    images: {
+      'script:1': image,
+      'script:2': image,
+      'script:4': { ...image, programs: { sh: join(dir, 'sh') } },
+      ...(await everyImage([{ ...postgres, releases }])),
+    },
   });
+  await writeFile(join(dir, 'sh'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
   const { kubeconfigPath, natsUrl, redisUrl } = stack;
   const environment = {
     ...inherited,
-    ...settings,
     KUBECONFIG: kubeconfigPath,
     NATS_URL: natsUrl,
     REDIS_URL: redisUrl,
@@ -78,7 +92,8 @@ export async function openFleet(settings: Record<string, string> = {}) {
   for (const name of ['shop', 'mail']) await create(resourceTypes.namespace, { name });
 
   return {
-    ...{ dir, stack, environment, kube, bus, create },
+    ...{ dir, stack, environment, kube, create },
+    kubectl: createKubectl(programs.kubectl ?? 'kubectl', kubeconfigPath),
     /** Waits until a condition of the resource holds, and returns its message. */
     async holds(type: ResourceType, namespace: string, name: string, condition: string) {
       const found = async () => {

@@ -1,13 +1,42 @@
 import assert from 'node:assert/strict';
-import { randomUUID } from 'node:crypto';
+import { execFile } from 'node:child_process';
+import { cp, rename, symlink, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { test } from 'node:test';
+import { promisify } from 'node:util';
 import { channelLabel, heldByAnnotation } from '../../../libs/engine/channel.ts';
+import { planner } from '../../../libs/engines/app/planner.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
 import { startService } from '../../service-process.ts';
 import { until } from '../../wait.ts';
-import { appType, type Fleet, limitMs } from './fleet.ts';
+import { appType, clusters, conditionOf, type Fleet, limitMs } from './fleet.ts';
 
-export function nextVersion({ environment, kube, bus, quorate, decisions }: Fleet): void {
+/** All that is new in the next version: it has another word for an App that is well, in its plan and in the status. */
+const nextPlanner = `
+import { planner as present } from './present-planner.ts';
+
+export const planner = {
+  ...present,
+  version: present.version + 1,
+  plan(...given) {
+    const plan = present.plan(...given);
+    if (plan.reason !== 'Healthy') return plan;
+    const conditions = plan.status.conditions.map((each) => (each.type === 'Available' ? { ...each, reason: 'Thriving' } : each));
+    return { ...plan, reason: 'Thriving', status: { ...plan.status, conditions } };
+  },
+};`;
+
+async function writeNextVersion(folder: string): Promise<void> {
+  for (const part of ['libs', 'services', 'package.json'])
+    await cp(part, join(folder, part), { recursive: true });
+  await symlink(resolve('node_modules'), join(folder, 'node_modules'));
+  const app = join(folder, 'libs/engines/app');
+  await rename(join(app, 'planner.ts'), join(app, 'present-planner.ts'));
+  await writeFile(join(app, 'planner.ts'), nextPlanner);
+}
+
+export function nextVersion({ dir, environment, kube, quorate, decisions }: Fleet): void {
+  const next = join(dir, 'next-version');
   const choose = (name: string, channel: string | null) =>
     kube.patch(appType, 'shop', name, { metadata: { labels: { [channelLabel]: channel } } });
   const isHeldBy = (name: string, channel: string | undefined) =>
@@ -37,47 +66,74 @@ export function nextVersion({ environment, kube, bus, quorate, decisions }: Flee
     return until(`${name} is healed`, healers, limitMs);
   }
 
-  test('a second release looks after the one cluster of thirty that is chosen for it, and gives it back', async (t) => {
+  const reasonOf = async (name: string) =>
+    conditionOf(await kube.get(appType, 'shop', name), 'Available')?.reason;
+  const says = (name: string, reason: string) =>
+    until(`${name} is ${reason}`, async () => (await reasonOf(name)) === reason, limitMs);
+
+  /** Waits until the pod runs. What it returns is another after any restart. */
+  const runOf = (name: string) =>
+    until(
+      `${name} runs`,
+      async () => {
+        const pod = await kube.get(resourceTypes.pod, 'shop', `${name}-0`);
+        const { containerStatuses: [container] = [] } = (pod?.['status'] ?? {}) as {
+          containerStatuses?: { ready: boolean; restartCount: number }[];
+        };
+        return container?.ready && [pod?.metadata.uid, container.restartCount];
+      },
+      limitMs,
+    );
+
+  test('another version looks after the one cluster of thirty that is chosen for it, and gives it back', async (t) => {
+    await writeNextVersion(next);
     await choose('app12', 'next');
     assert.deepEqual(await whoHeals('app12'), ['local'], 'nothing is handed to a release that is not there');
+    const before = await runOf('app12');
     const own = { ...environment, QUORATE_KUBE: 'next', QUORATE_CHANNEL: 'next' };
-    for (const name of ['watcher', 'worker'])
-      startService(t, [process.execPath, `services/${name}/main.ts`], own);
+    startService(t, [process.execPath, join(next, 'services/operator/main.ts')], own);
     await isHeldBy('app12', 'next');
+    await says('app12', 'Thriving');
+    assert.deepEqual(await runOf('app12'), before);
     assert.deepEqual([await whoHeals('app12'), await whoHeals('app13')], [['next'], ['local']]);
-    const observed = (await decisions('next')).filter(({ facts }) => facts !== null);
-    assert.deepEqual(new Set(observed.map(({ key }) => key)), new Set(['app/shop/app12']));
 
+    const decided = [...(await decisions('local')), ...(await decisions('next'))].filter(
+      ({ facts, engine }) =>
+        facts !== null && engine.name === 'app' && engine.version === planner.version + 1,
+    );
+    assert.deepEqual(new Set(decided.map(({ key }) => key)), new Set(['app/shop/app12']));
+    for (const { name } of clusters.filter((each) => each.namespace === 'shop' && each.name !== 'app12'))
+      assert.notEqual(await reasonOf(name), 'Thriving', name);
+
+    const healed = await runOf('app12');
+    await says('app12', 'Thriving');
     await choose('app12', null);
     await isHeldBy('app12', undefined);
+    await says('app12', 'Serving');
+    assert.deepEqual(await runOf('app12'), healed);
     assert.deepEqual(await whoHeals('app12'), ['local']);
   });
 
-  test('all passes are replayed, and one that another version has decided otherwise is shown', async () => {
+  test('that version replays all passes, and shows those that it would have decided otherwise', async () => {
     const all = ['replay', '--all', '--since', '7d'];
-    assert.match(
-      await quorate(...all, '--kube', 'next'),
-      /^\d+ passes of \d+ resources replayed: \d+ equal/m,
-    );
+    assert.match(await quorate(...all), /^\d{3,} passes of 3\d resources replayed: \d+ equal/m);
 
-    const key = { engine: 'app', namespace: 'shop', name: 'app14' };
-    const real = (await decisions('local', 'app/shop/app14')).findLast(
-      ({ plan }) => plan?.reason === 'Healthy',
-    );
-    assert.ok(real?.plan);
-    // About a resource that is no more, so that no status comes of it.
-    const resource = { ...real.resource, uid: 'earlier' };
-    const older = { ...real, id: randomUUID(), resource, engine: { name: 'app', version: 0 } };
-    await bus.publishDecision('local', key, older.id, {
-      ...older,
-      plan: { ...real.plan, reason: 'Sleeping' },
+    const run = promisify(execFile)(process.execPath, [join(next, 'services/cli/main.ts'), ...all], {
+      env: environment,
     });
-    await assert.rejects(quorate(...all), ({ code, stdout }: { code: number; stdout: string }) => {
+    await assert.rejects(run, ({ code, stdout }: { code: number; stdout: string }) => {
+      const versions = `app ${planner.version} decided, this is app ${planner.version + 1}`;
       assert.match(
         stdout,
-        /^1 pass of 1 resource, first of app\/shop\/app14:\n.*app 0 decided.*\n.*\n.*Sleeping/m,
+        RegExp(
+          `^\\d+ passes of 30 resources, first of app/.*:\\n.*${versions}\\n.*\\n.*Healthy.*\\n.*Thriving`,
+          'm',
+        ),
       );
-      assert.match(stdout, /^\d{3,} passes of 3\d resources replayed: \d+ equal, 1 different/m);
+      assert.match(stdout, /^\d{3,} passes of 3\d resources replayed: \d+ equal, \d+ different/m);
+      // Each way to differ is shown with its first pass.
+      const differing = [...stdout.matchAll(/(\w+) +different: app/g)].map(([, situation]) => situation);
+      assert.deepEqual(new Set(differing), new Set(['Healthy']));
       assert.match(stdout, /What is kept begins at/);
       return code === 1;
     });

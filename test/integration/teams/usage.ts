@@ -1,74 +1,178 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { readFile, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
+import { apiVersionOf, labels, resourceTypes } from '../../../libs/kube/object.ts';
+import { backupType } from '../../../libs/members/backup/resource.ts';
+import { podMetricsType } from '../../../libs/members/usage/measure.ts';
 import { runFolder } from '../../../services/cli/run-folder.ts';
-import { readMetrics, sumOf } from '../../metrics.ts';
+import { sumOf } from '../../metrics.ts';
+import { redisCommand } from '../../servers.ts';
+import { startService } from '../../service-process.ts';
 import { until } from '../../wait.ts';
-import { type Fleet, limitMs } from './fleet.ts';
+import { clusters, type Fleet, limitMs } from './fleet.ts';
 
-export const usageSettings = { QUORATE_USAGE_MS: '5000', QUORATE_HTTP_PORT: '0' };
+const gibibyte = 2 ** 30;
 
-/** The last chapter: it takes all that NATS and Redis have. */
-export function usage({ dir, stack, environment }: Fleet): void {
-  /** What each namespace held on average since then, of processors asked for and of storage; and the gaps that are told. */
-  async function report(since: Date) {
-    const args = [
-      'services/cli/main.ts',
-      'usage',
-      '--since',
-      since.toISOString(),
-      '--by',
-      'namespace',
-      '--csv',
-    ];
-    const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { env: environment });
-    const rows = stdout
+type Row = Record<string, string>;
+
+/** What the rows of this name held on average, in the unit of the column. Their claims ask for so many GiB all the time. */
+function average(rows: Row[], name: string, column: string, claimedGib: number): number {
+  const own = rows.filter((row) => (row['cluster'] ?? row['namespace']) === name);
+  const total = (of: string) => own.reduce((sum, row) => sum + Number(row[of]), 0);
+  return (total(column) / total('storage_asked_gib_hours')) * claimedGib;
+}
+
+const isNear = (found: number, wanted: number) =>
+  assert.ok(Math.abs(found / wanted - 1) < 0.05, `${found} is not near ${wanted}`);
+
+/** The last chapter: it ends the worker, and takes all that NATS and Redis have. */
+export function usage({ dir, stack, environment, kube, create, holds }: Fleet): void {
+  const run = (...args: string[]) =>
+    promisify(execFile)(process.execPath, ['services/cli/main.ts', 'usage', ...args], { env: environment });
+
+  async function report(since: string, ...args: string[]) {
+    const { stdout, stderr: gaps } = await run('--since', since, '--csv', ...args);
+    const [heading = [], ...lines] = stdout
       .trim()
       .split('\n')
-      .slice(1)
       .map((line) => line.split(','));
-    // The sandbox measures nothing, so the whole time is a gap of one kind or the other.
-    const held = rows.map(([, name, cpu, used, , , storage, , hours]) => [
-      ...[name, (Number(cpu) / Number(hours)).toFixed(1), used, Math.round(Number(storage) / Number(hours))],
-    ]);
-    return { held, gaps: stderr };
-  }
-  const withSamples = (since: Date) =>
-    until(
-      'samples are counted',
-      () => report(since).then((told) => told.gaps.includes('what pods used was not measured') && told),
-      limitMs,
+    const rows = lines.map(
+      (cells): Row => Object.fromEntries(heading.map((column, index) => [column, cells[index] ?? ''])),
     );
-  const held = [
-    ['mail', '0.1', '', 10],
-    ['shop', '0.2', '', 20],
-  ];
-
-  async function sampledBytes(measure: string): Promise<number> {
-    const log = await readFile(stack.process('worker-1').logPath, 'utf8');
-    const httpPort = Number([...log.matchAll(/"httpPort":(\d+)/g)].at(-1)?.[1]);
-    const isOf = (labels: string) => labels.includes('cluster_namespace="shop"') && labels.includes(measure);
-    return sumOf(await readMetrics({ httpPort }), 'quorate_usage_bytes', isOf);
+    return { rows, gaps };
   }
 
-  test('what thirty clusters hold is told by namespace, and with its gaps when NATS and Redis are lost', async () => {
-    const since = new Date();
-    await until(
-      'it is in the metrics',
-      async () => (await sampledBytes('storage')) === 20 * 2 ** 30,
+  /** The sandbox has no metrics-server. A custom resource is served under the same path, here of every pod but one. */
+  async function serveMetrics(): Promise<void> {
+    const { group, version, kind, plural } = podMetricsType;
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    const versions = [{ name: version, served: true, storage: true, schema }];
+    const spec = { group, scope: 'Namespaced', names: { kind, plural }, versions };
+    await create(resourceTypes.customResourceDefinition, { name: `${plural}.${group}` }, spec);
+    await until('it is served', () => kube.list(podMetricsType).catch(() => false), limitMs);
+    for (const { namespace, name } of clusters.filter((cluster) => cluster.name !== 'app39')) {
+      await kube.create(podMetricsType, {
+        ...{ apiVersion: apiVersionOf(podMetricsType), kind },
+        metadata: { namespace, name: `${name}-0`, labels: { [labels.managedBy]: labels.managedByValue } },
+        containers: [{ name: 'app', usage: { cpu: '250000000n', memory: '524288Ki' } }],
+      });
+    }
+  }
+
+  test('usage is sampled though nobody has asked for it, and the table says what is not measured', async () => {
+    const { stdout, stderr } = await until(
+      'there is a sample',
+      () =>
+        run('--since', '30d', '--by', 'namespace').then(
+          (told) => told.stderr.includes('not measured') && told,
+        ),
       limitMs,
     );
-    assert.deepEqual((await withSamples(since)).held, held);
+    assert.match(
+      stdout,
+      /^from +namespace +cpu_asked_core_hours +cpu_used_core_hours .*\n\S+ +data .*\n\S+ +mail .*\n\S+ +shop /,
+    );
+    // Seven amounts, of which the three that are used are empty, and three gaps.
+    assert.match(stdout, /^\S+ +shop( +\d+\.\d\d){7}$/m);
+    assert.match(stderr, /used processor and memory were not measured \(metrics-server does not answer/);
+    assert.match(stderr, /used storage was not measured \(.*worker\.exec/);
+  });
 
-    const servers = ['nats-server', 'redis-server'].map((name) => stack.process(name));
-    await Promise.all(servers.map((server) => server.stop()));
-    for (const folder of [runFolder(dir).nats, `${runFolder(dir).redis}/dump.rdb`])
-      await rm(folder, { recursive: true, force: true });
-    await Promise.all(servers.map((server) => server.start()));
-    const after = await withSamples(since);
-    assert.deepEqual(after.held, held);
-    assert.match(after.gaps, RegExp(`^Gap from ${since.toISOString().slice(0, 19)}Z to .*: no samples`, 'm'));
+  test('with metrics-server and the right to run commands', async (t) => {
+    await serveMetrics();
+    const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    await create(resourceTypes.claim, { namespace: 'data', name: 'backups' }, claim);
+    const asked = { cluster: { kind: 'Postgres', name: 'shop' }, to: { claim: { name: 'backups' } } };
+    await create(backupType, { namespace: 'data', name: 'today' }, asked);
+    await holds(backupType, 'data', 'today', 'Complete');
+    const { sizeBytes = 0 } = ((await kube.get(backupType, 'data', 'today'))?.['status'] ?? {}) as {
+      sizeBytes?: number;
+    };
+    const write = ['sh', '-c', 'head -c 8388608 /dev/urandom > /data/file'];
+    const written = await kube.exec({ namespace: 'shop', name: 'app10-0', container: 'app' }, write, {
+      timeoutMs: limitMs,
+    });
+    assert.deepEqual(written, { exitCode: 0, output: '' });
+
+    await stack.process('worker-1').stop();
+    // Redis would remember that the next sample is due in a quarter of an hour.
+    await redisCommand({ url: stack.redisUrl }, 'FLUSHALL');
+    const settings = { QUORATE_USAGE_MS: '2000', QUORATE_USAGE_EXEC: 'true' };
+    const worker = startService(t, [process.execPath, 'services/worker/main.ts'], {
+      ...environment,
+      ...settings,
+    });
+
+    /** Of the moment that the command takes to start, once a sample that has measured every claim counts for it. */
+    const measured = (...args: string[]) =>
+      until(
+        'all claims are measured',
+        async () => {
+          const told = await report(new Date().toISOString(), ...args);
+          return !/no samples|used storage/.test(told.gaps) && told;
+        },
+        limitMs,
+      );
+
+    await t.test('what thirty clusters ask for and use is in the metrics', async () => {
+      const read = (text: string, unit: string, measure: string, whose: string) =>
+        sumOf(text, `quorate_usage_${unit}`, (each) => each.includes(whose) && each.includes(`"${measure}"`));
+      const text = await until(
+        'a sample has the file',
+        async () => {
+          const { text: said = '' } = (await worker.get('/metrics')) ?? {};
+          return read(said, 'bytes', 'storageUsed', '"app10"') >= 2 ** 23 && said;
+        },
+        limitMs,
+      );
+      const ofShop = (unit: string, measure: string) => read(text, unit, measure, 'cluster_namespace="shop"');
+      isNear(ofShop('cores', 'cpuAsked'), 0.2);
+      assert.deepEqual(
+        [
+          ofShop('cores', 'cpuUsed'),
+          ...['memoryAsked', 'memoryUsed', 'storageAsked'].map((each) => ofShop('bytes', each)),
+        ],
+        [5, 320 * 2 ** 20, 10 * gibibyte, 20 * gibibyte],
+      );
+      assert.equal(read(text, 'bytes', 'backups', 'engine="postgres"'), sizeBytes);
+      assert.match(text, /cluster="app39",measure="cpuAsked"/);
+      assert.doesNotMatch(text, /cluster="app39",measure="cpuUsed"/);
+    });
+
+    await t.test('it is told by cluster and hour, with the gap of a pod that was not measured', async () => {
+      const { rows, gaps } = await measured('--hourly');
+      isNear(average(rows, 'app/shop/app10', 'cpu_used_core_hours', 1), 0.25);
+      isNear(average(rows, 'app/shop/app10', 'memory_used_gib_hours', 1), 0.5);
+      isNear(average(rows, 'app/shop/app10', 'storage_used_gib_hours', 1), 2 ** 23 / gibibyte);
+      isNear(average(rows, 'postgres/data/shop', 'backups_gib_hours', 30), sizeBytes / gibibyte);
+      const unmeasured = rows.filter((row) => row['cpu_used_core_hours'] === '').map((row) => row['cluster']);
+      assert.deepEqual(
+        new Set(unmeasured.filter((key) => key?.startsWith('app/'))),
+        new Set(['app/mail/app39']),
+      );
+      assert.match(gaps, /processor and memory were not measured for all of app\/mail\/app39,/);
+
+      // Two hours have a row each where the hour has turned since the clusters were made.
+      const hours = (await report('3h', '--hourly', '--namespace', 'mail')).rows;
+      assert.equal(new Set(hours.map((row) => row['cluster'])).size, 10);
+      for (const { from = '' } of hours) assert.match(from, /:00:00Z$/);
+    });
+
+    await t.test('it is told by namespace, and with its gaps when NATS and Redis are lost', async () => {
+      const since = new Date().toISOString();
+      const servers = ['nats-server', 'redis-server'].map((name) => stack.process(name));
+      await Promise.all(servers.map((server) => server.stop()));
+      for (const folder of [runFolder(dir).nats, `${runFolder(dir).redis}/dump.rdb`])
+        await rm(folder, { recursive: true, force: true });
+      await Promise.all(servers.map((server) => server.start()));
+      isNear(average((await measured('--by', 'namespace')).rows, 'shop', 'cpu_used_core_hours', 20), 5);
+
+      const { rows, gaps } = await report(since, '--by', 'namespace');
+      isNear(average(rows, 'shop', 'cpu_asked_core_hours', 20), 0.2);
+      isNear(average(rows, 'mail', 'cpu_asked_core_hours', 10), 0.1);
+      assert.match(gaps, RegExp(`^Gap from ${since.slice(0, 19)}Z to .*: no samples`, 'm'));
+    });
   });
 }

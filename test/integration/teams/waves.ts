@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { resourceTypes } from '../../../libs/kube/object.ts';
+import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
+import { clusterFact } from '../../../libs/members/upgrade/clusters.ts';
 import { upgradesByLabel, upgradeType } from '../../../libs/members/upgrade/resource.ts';
 import { until } from '../../wait.ts';
 import { appType, clusters, conditionOf, type Fleet, limitMs } from './fleet.ts';
@@ -14,24 +15,59 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
   const statusOf = async (name: string) =>
     ((await upgrade(name))?.['status'] ?? {}) as Record<string, string>;
 
-  test('a version that does not start reaches one cluster of thirty', async () => {
-    for (const { namespace, name } of clusters.filter((cluster) => cluster.namespace !== 'shop'))
-      await kube.patch(appType, namespace, name, { metadata: { labels: { [upgradesByLabel]: 'shop' } } });
-    await create(
-      upgradeType,
-      { namespace: 'shop', name: 'broken' },
-      { kind: 'App', to: '3', allowMajor: true, wellFor: '1s' },
+  for (const [what, to, selector, said] of [
+    ['cannot be pulled', '3', { [upgradesByLabel]: 'shop' }, /Degraded: app30-0: its image cannot be pulled/],
+    // Without a probe it is ready for the moment that it runs, so there is more than one way to find it out.
+    ['crashes', '4', {}, /Degraded: app30-0.*exit code 1|not well for a moment|Recovering|does not serve/],
+  ] as const) {
+    test(`a version that ${what} reaches one cluster`, async () => {
+      for (const { namespace, name } of clusters.filter((cluster) => cluster.namespace !== 'shop'))
+        await kube.patch(appType, namespace, name, { metadata: { labels: { [upgradesByLabel]: 'shop' } } });
+      const name = `to-${to}`;
+      await create(
+        upgradeType,
+        { namespace: 'shop', name },
+        { kind: 'App', to, selector, allowMajor: true, wellFor: '2s' },
+      );
+      const told = await holds(upgradeType, 'shop', name, 'Blocked');
+      assert.match(told, /one failure stops .* mail\/app30: /);
+      assert.match(told, said);
+      assert.equal((await running(`script:${to}`)).length, 1);
+
+      await kube.patch(appType, 'mail', 'app30', { spec: { image: 'script:1' } });
+      const isWell = (app: KubeObject | undefined) => app && !clusterFact(app, '1').unwell;
+      await until('it is well again', async () => isWell(await kube.get(appType, 'mail', 'app30')), limitMs);
+      assert.equal((await statusOf(name))['state'], 'Stopped');
+    });
+  }
+
+  /** Pauses it until the next wave is overdue, and lets it go on. */
+  async function pauseAndResume(name: string): Promise<void> {
+    const edit = (patch: object) => kube.patch(upgradeType, 'shop', name, patch);
+    const told = async () =>
+      (await kube.list(appType)).items.filter(({ spec }) => (spec as { image: string }).image === 'script:2');
+    await edit({ spec: { paused: true } });
+    await until('it is paused', async () => (await statusOf(name))['state'] === 'Paused', limitMs);
+    const { length: count } = await told();
+    const runsIt = ({ status }: KubeObject) =>
+      (status as { currentVersion?: string }).currentVersion === 'script:2';
+    await until('those that have begun go on', async () => (await told()).every(runsIt), limitMs);
+
+    const overdueMs = Date.now() + 2500;
+    await until(
+      'it has a pass after that',
+      async () => {
+        // Nothing else wakes one that is paused.
+        await edit({ metadata: { annotations: { second: String(Math.floor(Date.now() / 1000)) } } });
+        return (await decisions('local', `upgrade/shop/${name}`)).some(({ nowMs }) => nowMs > overdueMs);
+      },
+      limitMs,
     );
-    const told = await holds(upgradeType, 'shop', 'broken', 'Blocked');
-    assert.match(told, /one failure stops .* mail\/app30: Degraded: app30-0: its image cannot be pulled/);
-    assert.equal((await running('script:3')).length, 1);
+    assert.equal((await told()).length, count);
+    await edit({ spec: { paused: false } });
+  }
 
-    await kube.patch(appType, 'mail', 'app30', { spec: { image: 'script:1' } });
-    await holds(appType, 'mail', 'app30', 'Available');
-    assert.deepEqual([(await statusOf('broken'))['state'], await running('script:3')], ['Stopped', []]);
-  });
-
-  test('thirty clusters are foreseen, and upgraded wave by wave, though Quorate is killed in the middle', async () => {
+  test('thirty clusters are foreseen, and upgraded wave by wave, though it is paused and Quorate is killed', async () => {
     const options = [
       '--wave',
       '1,10%,50%',
@@ -53,6 +89,8 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
     );
     assert.deepEqual(sizes, [1, 2, 12, 15], foreseen);
 
+    await until('it has begun', async () => (await running('script:2')).length > 0, limitMs);
+    await pauseAndResume('good');
     await until('the first wave is over', async () => (await running('script:2')).length > 1, limitMs);
     for (const name of ['worker-1', 'watcher', 'observer']) stack.process(name).kill('SIGKILL');
     const isOver = async () => ['Complete', 'Stopped'].includes((await statusOf('good'))['state'] ?? '');
