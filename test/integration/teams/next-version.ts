@@ -80,6 +80,7 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
         const { containerStatuses: [container] = [] } = (pod?.['status'] ?? {}) as {
           containerStatuses?: { ready: boolean; restartCount: number }[];
         };
+        if (pod?.metadata.deletionTimestamp) return false;
         return container?.ready && [pod?.metadata.uid, container.restartCount];
       },
       limitMs,

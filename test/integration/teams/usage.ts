@@ -99,6 +99,8 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
     await stack.process('worker-1').stop();
     // Redis would remember that the next sample is due in a quarter of an hour.
     await redisCommand({ url: stack.redisUrl }, 'FLUSHALL');
+    // Before every sample of this worker: one that is under way may outlast the loss of NATS.
+    const since = new Date().toISOString();
     const settings = { QUORATE_USAGE_MS: '2000', QUORATE_USAGE_EXEC: 'true' };
     const worker = startService(t, [process.execPath, 'services/worker/main.ts'], {
       ...environment,
@@ -161,7 +163,6 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
     });
 
     await t.test('it is told by namespace, and with its gaps when NATS and Redis are lost', async () => {
-      const since = new Date().toISOString();
       const servers = ['nats-server', 'redis-server'].map((name) => stack.process(name));
       await Promise.all(servers.map((server) => server.stop()));
       for (const folder of [runFolder(dir).nats, `${runFolder(dir).redis}/dump.rdb`])
