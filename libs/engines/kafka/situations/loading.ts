@@ -2,10 +2,10 @@ import { labelsOf, type Step } from '../../../engine/contract.ts';
 import { digest } from '../../../engine/digest.ts';
 import type { FillJob } from '../../../members/backup/job.ts';
 import type { Origin } from '../../../members/backup/origin.ts';
-import { jobPod, sourceOf } from '../../../members/backup/pod.ts';
+import { deletePod, jobPod, sourceOf } from '../../../members/backup/pod.ts';
 import { type ClusterName, memberHost } from '../../../members/names.ts';
 import { ownerReference } from '../../../members/objects/owned.ts';
-import { deletePod } from '../../../members/restore/verify.ts';
+
 import { servesIn } from '../../../members/serving.ts';
 import type { CreateObject } from '../../../members/steps/objects.ts';
 import { certificateFiles, clientFiles } from '../../../members/tls.ts';
