@@ -176,7 +176,13 @@ function growClaims(world: World): Step[] {
     if ((amountOf(size ?? '') ?? amount) >= amount) return [];
     const args: GrowClaim = { name, uid, size: wanted };
     return [
-      { step: 'growClaim', subject: name, why: `claim ${name}: grows from ${size} to ${wanted}`, args },
+      {
+        step: 'growClaim',
+        subject: name,
+        why: `claim ${name}: grows from ${size} to ${wanted}`,
+        args,
+        independent: true,
+      },
     ];
   });
 }
