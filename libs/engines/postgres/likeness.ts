@@ -31,7 +31,7 @@ interface Surroundings {
   disks?(): Map<string, Disk>;
   /** Whether clients come. */
   isOpen?(): boolean;
-  /** The member that clients find as the primary. */
+  /** The member that clients find as the primary. If absent, the one that leads. */
   found?(): string | undefined;
   /** The pod of a member. */
   podOf?(name: string): KubeObject | undefined;
@@ -40,7 +40,7 @@ interface Surroundings {
 export function postgresLikeness({
   disks = () => new Map(),
   isOpen = () => false,
-  found = () => undefined,
+  found,
   podOf = () => undefined,
 }: Surroundings = {}): PostgresLikeness {
   const servers = new Map<string, Server>();
@@ -53,6 +53,7 @@ export function postgresLikeness({
   const isUp = ({ process }: Server) => process.frozenTicks === 0;
   const isLeading = ({ data, isWaiting }: Server) => !data.isReplica && !isWaiting && !data.isGetting;
   const namedAs = (name: string | null | undefined) => all().find(({ process }) => process.name === name);
+  const foundPrimary = () => (found ? namedAs(found()) : all().find((each) => isUp(each) && isLeading(each)));
   const isBeginning = (one: number[], other: number[]) =>
     one.length <= other.length && one.every((write, index) => write === other[index]);
 
@@ -65,7 +66,7 @@ export function postgresLikeness({
     for (const server of all().filter(isUp)) {
       const { data, process } = server;
       if (data.isGetting) {
-        const primary = namedAs(found());
+        const primary = foundPrimary();
         if (primary && isUp(primary) && isLeading(primary)) {
           data.writes = [...primary.data.writes];
           data.access = structuredClone(primary.data.access);
@@ -73,7 +74,7 @@ export function postgresLikeness({
         continue;
       }
       if (server.isWaiting) {
-        const primary = namedAs(found());
+        const primary = foundPrimary();
         if (!primary || primary === server || !isUp(primary) || !isLeading(primary)) continue;
         if (server.tls?.without === false && primary.tls?.withTls === false) continue;
         copyAll(server, primary);
