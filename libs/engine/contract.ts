@@ -3,6 +3,7 @@ import type { ResourceDefinition } from '../kube/definition.ts';
 import type { ClusterKey } from '../kube/key.ts';
 import type { Kube, ReadableKube } from '../kube/kube.ts';
 import { type KubeObject, labels, type ResourceType } from '../kube/object.ts';
+import type { Behind } from './behind.ts';
 import type { Blocked } from './blocked.ts';
 import type { Copying } from './copying.ts';
 import type { Example } from './example.ts';
@@ -97,8 +98,10 @@ export interface Tie {
   group?: string | undefined;
   /** The member whose data it copies. */
   follows?: string | undefined;
-  /** How far it is behind that one. It is no number: facts leave out what changes with every write. */
+  /** Whether it keeps up with that one. */
   lag?: 'in step' | 'behind' | 'cut off' | undefined;
+  /** By how much it does not, where its lag is `behind`. */
+  behind?: Behind | undefined;
 }
 
 /** What a simulated world begins with. */

@@ -1,5 +1,6 @@
 import type { Margin } from '../engine/contract.ts';
 import { type Facts, isBeforeChange, type PodFact } from './facts/facts.ts';
+import type { Notes } from './notes.ts';
 import type { Rules } from './rules.ts';
 
 /** Which members serve, and how many must. Pure. */
@@ -24,4 +25,24 @@ export function marginOf(rules: Rules, facts: Facts): Margin | undefined {
   const away = pods.value.filter((pod) => !servesIn({ rules, facts }, pod)).map(({ name }) => name);
   const of = pods.value.length;
   return { serving: of - away.length, of, needed: neededOf(rules, of), away };
+}
+
+/**
+ * The margin of a database that elects nobody. Its primary serves alone, but it may be among those that are lost. Another one takes
+ * over only while `heirsNeeded` of its followers are there; with `undefined`, none does.
+ */
+export function marginWithHeirs(
+  counted: Margin,
+  { resource, members }: Facts,
+  heirsNeeded: (leader: NonNullable<Notes['leader']>) => number | undefined,
+): Margin {
+  const { serving, away } = counted;
+  const leader = resource?.notes.state === 'recorded' ? resource.notes.notes.leader : undefined;
+  if (!leader) return { ...counted, needed: Math.max(1, serving) };
+  const serves = (name: string) => name in members && !away.includes(name);
+  const heirsToSpare =
+    Object.keys(leader.followers).filter(serves).length - (heirsNeeded(leader) || Number.POSITIVE_INFINITY);
+  // However many followers are missing, the primary is enough.
+  const spare = Math.max(-1, heirsToSpare) + (serves(leader.name) ? 1 : 0);
+  return { ...counted, needed: serving - spare };
 }

@@ -1,3 +1,4 @@
+import { behindBy } from '../../engine/behind.ts';
 import { answer } from '../../members/observe.ts';
 import type { Connect } from './client/client.ts';
 import { isEtcdError } from './client/errors.ts';
@@ -17,9 +18,12 @@ export const askMember =
         const said = await client.status();
         const { memberId, clusterId, leaderId, version, isLearner, alarms } = said;
         const database = { sizeBytes: said.dbSizeBytes, inUseBytes: said.dbSizeInUseBytes };
+        const applied = Number(said.raftAppliedIndex);
+        const behind = applied > 0 && behindBy(Number(said.raftIndex) - applied, 'entries');
         return {
           ...{ memberId, clusterId, leaderId, version, isLearner, alarms },
           ...(leaderId === '0' && { changes: said.raftIndex }),
+          ...(behind && { behind }),
           ...(isFragmented(database) && { isFragmented: true as const }),
           ...(alarms.some(({ kind }) => kind === 'NOSPACE') && { database }),
         };

@@ -1,3 +1,4 @@
+import type { Behind } from '../../engine/behind.ts';
 import type { Answer } from '../../engine/contract.ts';
 import type { Facts, PodFact } from '../../members/facts/facts.ts';
 import type { EtcdAlarm, EtcdMember } from './client/messages.ts';
@@ -16,6 +17,8 @@ export interface MemberFact {
     alarms: EtcdAlarm[];
     /** Told while it knows no leader, as of who is left the one with more is newer: how many changes it knows to be agreed on. */
     changes?: string;
+    /** What it knows to be agreed on, and has yet to apply. */
+    behind?: Behind;
     /** More than half of its database file is free, and that is a lot. */
     isFragmented?: true;
     /** Told while a database is full. Else it changes with every write, and no cluster would ever be found at rest. */

@@ -1,4 +1,5 @@
 import type { Document } from 'mongodb';
+import { behindBy } from '../../engine/behind.ts';
 import { messageOf, QuorateError } from '../../errors/catalogue.ts';
 import type { MemberOptions, TrustedName } from '../../members/credentials.ts';
 import type { Connection } from '../../members/engine.ts';
@@ -161,6 +162,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       const state = status.tooStale ? 'stale' : (states[status.myState] ?? 'syncing');
       const leader = status.members.find((each) => each.state === 1);
       const behindMs = leader ? leader.optimeDate.getTime() - self.optimeDate.getTime() : 0;
+      const behind = state === 'secondary' && behindMs >= lateMs && behindBy(behindMs / 1000, 'seconds');
       const { config } = await ask<{ config: Config }>({ replSetGetConfig: 1 });
       const namesOf = (isVoter: boolean) =>
         config.members
@@ -175,6 +177,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
         ...{ state, set, features: targetVersion === undefined ? version : '' },
         ...(targetVersion !== undefined && { nextFeatures: targetVersion }),
         isCurrent: state === 'primary' || (state === 'secondary' && behindMs < lateMs),
+        ...(behind && { behind }),
         primary: hello.primary === undefined ? null : nameOf(hello.primary),
         ...(state === 'primary' && clientsOf(await users())),
       };

@@ -1,3 +1,4 @@
+import type { Behind } from '../../engine/behind.ts';
 import type { Answer } from '../../engine/contract.ts';
 import type { AccessFact } from '../../members/access.ts';
 import type { Facts } from '../../members/facts/facts.ts';
@@ -19,6 +20,8 @@ export interface MemberFact {
   state: MemberState;
   /** It has what the primary has, but for the last seconds. */
   isCurrent: boolean;
+  /** Of a secondary that is not current. */
+  behind?: Behind;
   /** Who leads, as it knows; `null` for nobody. */
   primary: string | null;
   /** The replica set as it knows it. */

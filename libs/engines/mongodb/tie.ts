@@ -4,6 +4,7 @@ import type { MongodbSaid } from './said.ts';
 /** A member follows the primary that it knows. */
 export function tie(said: MongodbSaid): Tie {
   if (!said.ok || said.value.state === 'primary') return {};
-  const { primary, isCurrent } = said.value;
-  return primary === null ? { lag: 'cut off' } : { follows: primary, lag: isCurrent ? 'in step' : 'behind' };
+  const { primary, isCurrent, behind } = said.value;
+  if (primary === null) return { lag: 'cut off' };
+  return { follows: primary, lag: isCurrent ? 'in step' : 'behind', behind };
 }

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ConnectionOptions, RowDataPacket, Connection as Session } from 'mysql2/promise';
+import { behindBy } from '../../engine/behind.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import { noAccess } from '../../members/access.ts';
 import type { MemberOptions } from '../../members/credentials.ts';
@@ -11,6 +12,7 @@ import { clientPort, membersUser } from './begin.ts';
 import { createConnection } from './driver.ts';
 import { isMysqlError, mysqlError } from './errors.ts';
 import { areEventsLate, takeEvents } from './events.ts';
+import { countOf } from './gtids.ts';
 import type { Peer, ServerFact } from './said.ts';
 import { setVariables } from './set-variables.ts';
 import type { SettingsChange } from './settings.ts';
@@ -50,6 +52,7 @@ const question = `SELECT JSON_OBJECT(
   'id', @@server_uuid,
   'version', @@version,
   'has', ${allOf},
+  'applied', @@GLOBAL.gtid_executed,
   'isBusy', EXISTS (SELECT * FROM information_schema.processlist
     WHERE info LIKE 'START GROUP_REPLICATION%' OR info LIKE 'STOP GROUP_REPLICATION%'),
   'isBeginning', @@group_replication_bootstrap_group,
@@ -66,6 +69,7 @@ interface Said
     ServerFact,
     'group' | 'isBusy' | 'isBeginning' | 'state' | 'isPrimary' | 'isMultiPrimary' | 'access' | 'areEventsLate'
   > {
+  applied: string;
   /** MySQL answers some of these with a number, and some with `true`. */
   isBusy: number | boolean;
   isBeginning: number | boolean;
@@ -91,12 +95,14 @@ function factOf(answer: Said): ServerFact {
     }),
   );
   const isPrimary = state === 'online' && own?.role === 'PRIMARY';
+  const behind = state !== 'offline' && behindBy(countOf(has ?? '') - countOf(answer.applied), 'entries');
   return {
     ...{ id, state, isPrimary, isBusy: Boolean(isBusy), isBeginning: Boolean(isBeginning) },
     isMultiPrimary: state !== 'offline' && !answer.isSinglePrimary,
     version: /^[\d.]+/.exec(version)?.[0] ?? version,
     group: state === 'offline' ? [] : peers.sort((a, b) => (a.name < b.name ? -1 : 1)),
     has: state === 'offline' ? has : null,
+    ...(behind && { behind }),
     access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
     areEventsLate: isPrimary && Boolean(late),
   };

@@ -34,3 +34,6 @@ export function includes(all: string, some: string): boolean {
     intervals.every(([first, last]) => has.get(source)?.some(([from, to]) => from <= first && last <= to)),
   );
 }
+
+export const countOf = (transactions: string): number =>
+  [...intervalsOf(transactions).values()].flat().reduce((sum, [first, last]) => sum + last - first + 1, 0);

@@ -1,3 +1,4 @@
+import type { Behind } from '../../engine/behind.ts';
 import type { Answer } from '../../engine/contract.ts';
 import type { AccessFact } from '../../members/access.ts';
 import type { Facts } from '../../members/facts/facts.ts';
@@ -38,6 +39,8 @@ export interface ServerFact {
   group: Peer[];
   /** The transactions that it has, where it is in no group. */
   has: string | null;
+  /** In a group: the transactions that it has got, and has yet to apply. */
+  behind?: Behind;
   /** Of who takes writes: which users and databases it was told to have. */
   access: AccessFact;
   /** It takes writes, and does not run the scheduled events yet that the primary before it ran. */

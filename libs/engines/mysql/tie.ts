@@ -6,5 +6,10 @@ const lags = { online: 'in step', recovering: 'behind', offline: 'cut off' } as 
 /** A member follows the primary of its group, as it sees that. */
 export function tie(said: MysqlSaid): Tie {
   if (!said.ok || said.value.isPrimary) return {};
-  return { follows: said.value.group.find(({ isPrimary }) => isPrimary)?.name, lag: lags[said.value.state] };
+  const { group, state, behind } = said.value;
+  return {
+    follows: group.find(({ isPrimary }) => isPrimary)?.name,
+    lag: behind ? 'behind' : lags[state],
+    behind,
+  };
 }

@@ -1,5 +1,21 @@
+import type { Margin } from '../../engine/contract.ts';
 import { plannerFor } from '../../members/planner.ts';
+import { marginOf, marginWithHeirs } from '../../members/serving.ts';
 import { postgresRules } from './rules.ts';
 import { plan } from './runbook.ts';
+import type { PostgresFacts } from './said.ts';
 
-export const planner = plannerFor(postgresRules, 5, plan);
+/** To take over needs so many followers that one of them has every confirmed write, see situations/leading.ts. Pure. */
+function margin(facts: PostgresFacts): Margin | undefined {
+  const counted = marginOf(postgresRules, facts);
+  return (
+    counted &&
+    marginWithHeirs(
+      counted,
+      facts,
+      ({ followers, copies }) => copies && Object.keys(followers).length - copies + 1,
+    )
+  );
+}
+
+export const planner = { ...plannerFor(postgresRules, 5, plan), margin };

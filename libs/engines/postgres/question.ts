@@ -1,3 +1,4 @@
+import { behindByName } from '../../engine/behind.ts';
 import { noAccess } from '../../members/access.ts';
 import { keptDatabases, keptUsers } from './access.ts';
 import { onlyTlsOptions, settingsFile } from './begin.ts';
@@ -33,6 +34,8 @@ export const question = `SELECT json_build_object(
   'confirming', current_setting('synchronous_standby_names'),
   'copies', (SELECT json_agg(application_name) FROM pg_stat_replication
     WHERE state = 'streaming' AND application_name <> '${logReader}'),
+  'lagSeconds', (SELECT json_object_agg(application_name, extract(epoch FROM replay_lag)) FROM pg_stat_replication
+    WHERE state = 'streaming' AND application_name <> '${logReader}' AND replay_lag IS NOT NULL),
   'isAwaited', EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep'
     AND query_start < clock_timestamp() - interval '${patienceSeconds} s'),
   'users', ${keptUsers},
@@ -50,6 +53,7 @@ export interface Said
     | 'position'
     | 'confirming'
     | 'copies'
+    | 'behind'
     | 'access'
     | 'restartFor'
     | 'obstacles'
@@ -61,6 +65,7 @@ export interface Said
   position: { timeline: string; location: string | null } | null;
   confirming: string;
   copies: string[] | null;
+  lagSeconds: Record<string, number> | null;
   users: Record<string, string> | null;
   databases: Record<string, string> | null;
   restartFor: string[] | null;
@@ -68,8 +73,9 @@ export interface Said
 
 export function factOf(answer: Said): ServerFact {
   const { conninfo, position, confirming, copies, users, databases, restartFor, ...rest } = answer;
-  const { isGiving, isGetting, ...said } = rest;
+  const { isGiving, isGetting, lagSeconds, ...said } = rest;
   const { isPrimary } = said;
+  const behind = behindByName(Object.entries(lagSeconds ?? {}), 'seconds');
   return {
     ...said,
     follows: (!isPrimary && /(?:^| )host=([^. ]+)/.exec(conninfo)?.[1]) || null,
@@ -77,6 +83,7 @@ export function factOf(answer: Said): ServerFact {
     position: position?.location ? positionOf(position.timeline, position.location) : null,
     confirming: isPrimary ? readConfirming(confirming) : nobody,
     copies: (copies ?? []).toSorted(),
+    ...(behind && { behind }),
     access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
     restartFor: (restartFor ?? []).toSorted(),
     // What exactly, each database says itself.

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Behind } from '../../engine/behind.ts';
 import type { Answer } from '../../engine/contract.ts';
 import type { AccessFact } from '../../members/access.ts';
 import type { Facts } from '../../members/facts/facts.ts';
@@ -39,6 +40,8 @@ export interface ServerFact {
   confirming: Confirming;
   /** Of a primary: the members that copy it. */
   copies: string[];
+  /** Of a primary: those of them that replay its writes late, by their names. */
+  behind?: Record<string, Behind>;
   /** Of a primary: a client has been waiting for seconds until a write is confirmed. */
   isAwaited: boolean;
   /** Of a primary: the users and databases that it was told to have. */

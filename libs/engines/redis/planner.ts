@@ -1,9 +1,10 @@
 import type { Margin, Tie } from '../../engine/contract.ts';
 import { plannerFor } from '../../members/planner.ts';
+import { marginWithHeirs } from '../../members/serving.ts';
 import { owned } from '../../members/world.ts';
 import { groupOf } from './primary/group.ts';
 import { plan as planPrimary } from './primary/runbook.ts';
-import { ringOf, type Shard } from './ring.ts';
+import { type Node, ringOf, type Shard } from './ring.ts';
 import { redisRules } from './rules.ts';
 import { plan as planCluster } from './runbook.ts';
 import type { RedisFacts } from './said.ts';
@@ -20,14 +21,25 @@ function shardsOf(facts: RedisFacts): Shard[] {
   return (hasOnePrimary(undefined, facts) ? groupOf(seen).ring : ringOf(seen)).shards;
 }
 
+/** A replica says whether it hears its primary, and that one how much it lacks. */
+function lagOf({ said, pod }: Node, { primary, replicas }: Shard): Tie {
+  if (said?.isLinked === false) return { lag: 'cut off' };
+  const behind = primary.said?.behind?.[pod?.ip ?? ''];
+  if (behind) return { lag: 'behind', behind };
+  // In a Redis Cluster it knows a replica by where that comes from. Behind a proxy, the one that is late may be any.
+  const late = Object.keys(primary.said?.behind ?? {});
+  const areKnown = late.every((ip) => replicas.some((each) => each.pod?.ip === ip));
+  return said && primary.said && areKnown ? { lag: 'in step' } : {};
+}
+
 /** Each shard is a group, in which replicas follow the primary. Pure. */
 function ties(facts: RedisFacts): Record<string, Tie> {
   const shards = shardsOf(facts);
   const tied = shards.flatMap(({ primary, replicas }, index): [string, Tie][] => {
     const group = shards.length > 1 ? `shard ${index + 1}` : undefined;
-    const following = replicas.map(({ name, said }): [string, Tie] => [
-      name,
-      { group, follows: primary.name, lag: said?.isLinked === false ? 'cut off' : undefined },
+    const following = replicas.map((replica): [string, Tie] => [
+      replica.name,
+      { group, follows: primary.name, ...lagOf(replica, { primary, replicas }) },
     ]);
     return [[primary.name, { group }], ...following];
   });
@@ -42,7 +54,12 @@ function margin(facts: RedisFacts): Margin | undefined {
     const away = nodes.filter((node) => !serving.includes(node)).map((node) => node.name);
     return { serving: serving.length, of: nodes.length, needed: 1, away };
   });
-  return margins.sort((a, b) => a.serving - b.serving)[0];
+  const [least] = margins.sort((a, b) => a.serving - b.serving);
+  if (!least || !hasOnePrimary(undefined, facts)) return least;
+  // Any of its followers may be the only one that has a write, see primary/situations/leading.ts.
+  return marginWithHeirs(least, facts, ({ followers, history }) =>
+    history === undefined ? undefined : Object.keys(followers).length,
+  );
 }
 
 /** Two databases in one: a Redis Cluster (runbook.ts), or one primary with its replicas (primary/runbook.ts). */

@@ -1,3 +1,4 @@
+import { type Behind, behindByName } from '../../engine/behind.ts';
 import type { Answer } from '../../engine/contract.ts';
 import type { Facts } from '../../members/facts/facts.ts';
 import type { Copy } from './primary/said.ts';
@@ -28,6 +29,8 @@ export interface NodeFact {
   isElectable: boolean;
   /** Of a replica that does not follow its primary: how far it has what that had, in bytes. */
   offset?: number;
+  /** Of a primary: the replicas that lack much of what it has, by their addresses. */
+  behind?: Record<string, Behind>;
   /** Of a replica: the address at which it looks for its primary. */
   follows: string | null;
   slots: Range[];
@@ -64,6 +67,17 @@ function isElectable(info: string): boolean {
   return seconds >= 0 && seconds < electableForSeconds;
 }
 
+/** Of the answer to INFO. One that has just got a copy of all has not told its offset yet. */
+export function lateReplicas(info: string): Pick<NodeFact, 'behind'> {
+  const written = Number(fieldOf(info, 'master_repl_offset'));
+  const replicas = [...info.matchAll(/^slave\d+:ip=([^,]+),port=\d+,state=online,offset=([1-9]\d*)/gm)];
+  const behind = behindByName(
+    replicas.map(([, ip = '', offset]) => [ip, written - Number(offset)]),
+    'bytes',
+  );
+  return behind ? { behind } : {};
+}
+
 export const shortId = (id: string): string => id.slice(0, 10);
 
 /** Of the answers to CLUSTER NODES, CLUSTER INFO and INFO. What changes while nothing happens is left out. */
@@ -86,6 +100,7 @@ export function nodeFact(nodes: string, clusterInfo: string, info: string): Node
     isLinked,
     isElectable: isElectable(info),
     ...(own.of !== null && !isLinked && { offset: Number(fieldOf(info, 'slave_repl_offset') ?? 0) }),
+    ...lateReplicas(info),
     follows: fieldOf(info, 'master_host') ?? null,
     slots: own.slots,
     moving: own.moving,

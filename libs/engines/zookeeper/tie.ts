@@ -1,8 +1,9 @@
 import type { Tie } from '../../engine/contract.ts';
 import type { ZookeeperSaid } from './said.ts';
 
-/** A server answers only while it follows a leader, so it is the one that says it leads. */
+/** A server answers only while it follows a leader, which drops whoever does not keep up. So it is the one that says it leads. */
 export function tie(said: ZookeeperSaid, name: string, all: Record<string, ZookeeperSaid>): Tie {
   const leader = Object.entries(all).find(([, other]) => other.ok && other.value.role === 'leader')?.[0];
-  return said.ok && leader !== name ? { follows: leader } : {};
+  if (!said.ok) return said.code === 'ZOOKEEPER_LEADERLESS' ? { lag: 'cut off' } : {};
+  return leader === name ? {} : { follows: leader, lag: 'in step' };
 }

@@ -8,6 +8,7 @@ import { postgresBy } from '../index.ts';
 import { postgresLikeness } from '../likeness.ts';
 import { postgresSpec } from '../resource.ts';
 import { roles } from '../rules.ts';
+import type { PostgresFacts } from '../said.ts';
 
 const key = { engine: 'postgres', namespace: 'default', name: 'example' };
 
@@ -35,11 +36,14 @@ export async function storyOf(
   });
   const { signal } = new AbortController();
 
+  async function observe(): Promise<PostgresFacts> {
+    const resource = await node.kube.get(type, namespace, name);
+    return JSON.parse(JSON.stringify(await engine.observe({ key, kube: node.kube, resource, signal })));
+  }
+
   async function pass(): Promise<Plan> {
     const resource = await node.kube.get(type, namespace, name);
-    const facts = JSON.parse(
-      JSON.stringify(await engine.observe({ key, kube: node.kube, resource, signal })),
-    );
+    const facts = await observe();
     const { plan } = decide(engine, {
       spec: resource?.['spec'],
       deleting: false,
@@ -75,5 +79,5 @@ export async function storyOf(
   }
 
   await untilWell(begin);
-  return { node, likeness, pods, pass, edit, untilWell };
+  return { node, likeness, pods, observe, pass, edit, untilWell };
 }

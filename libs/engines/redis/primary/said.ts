@@ -1,4 +1,4 @@
-import { fieldOf, type NodeFact, shortId, slotCount } from '../said.ts';
+import { fieldOf, lateReplicas, type NodeFact, shortId, slotCount } from '../said.ts';
 
 /** What a server says that is in no Redis Cluster: one of a primary and its replicas. Pure. */
 
@@ -48,6 +48,7 @@ export function serverFact(info: string): NodeFact {
     isWhole: isPrimary || isLinked,
     of: isPrimary ? null : (follows ?? ''),
     ...{ isLinked, isElectable: false, follows, moving: [], reaches: [], lost: [] },
+    ...lateReplicas(info),
     slots: isPrimary ? [[0, slotCount - 1]] : [],
     copy: {
       history,
