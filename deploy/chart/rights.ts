@@ -60,6 +60,7 @@ const outsideRules: Record<string, Rule[]> = {
     ...rulesFor(outside, ['get', 'list', 'patch']),
     ...rulesFor(outside, ['update'], '/finalizers'),
   ],
+  'console.engineRules': rulesFor(outside, ['list', 'watch']),
   'observer.engineRules': [...rulesFor(outside, ['get']), ...rulesFor(outside, ['patch'], '/status')],
 };
 

@@ -91,34 +91,61 @@ export async function drop(page: Page, path: string): Promise<void> {
   await session.detach();
 }
 
+/** After the last button the focus is on the body, whose text has everything. */
+const focusedButton = '((it) => it?.ariaLabel ?? it?.textContent)(document.activeElement.closest("button"))';
+
+/** Presses Tab until a button of that name has the focus. */
+export async function tabTo(page: Page, name: RegExp): Promise<void> {
+  for (let presses = 0; presses < 120; presses++) {
+    await page.keyboard.press('Tab');
+    if (name.test(String(await page.evaluate(focusedButton)))) return;
+  }
+  assert.fail(`Tab does not lead to ${name}`);
+}
+
+/** What something costs the page in time of the processor, which a busy machine changes little. In milliseconds. */
+export async function costMs(page: Page, work: () => Promise<unknown>): Promise<number> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  await work();
+  const { metrics } = await session.send('Performance.getMetrics');
+  await session.detach();
+  return Math.round((metrics.find(({ name }) => name === 'TaskDuration')?.value || assert.fail()) * 1000);
+}
+
+/** What floats above the page widens it by nothing, so each of these is measured. */
+const isFitting = `document.documentElement.scrollWidth <= innerWidth &&
+  [...document.querySelectorAll('[role=dialog], [role=listbox]')]
+    .map((each) => each.getBoundingClientRect())
+    .every(({ left, right }) => left > -1 && right < innerWidth + 1)`;
+
 /**
- * Shows that a view fits its screen. With PICTURES=docs/console its picture is written there; with its name in EVERY_LOOK besides, one of
- * each size in light and dark.
+ * Shows that a view fits a screen of each size. With PICTURES=docs/console its picture is written there; with EVERY_LOOK=1 besides, one
+ * of each size in light and dark.
  */
 export async function picture(page: Page, name: string): Promise<void> {
   const folder = process.env['PICTURES'];
-  const fits = () => page.waitForFunction('document.documentElement.scrollWidth <= innerWidth');
+  const drawn = () =>
+    page.evaluate('new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))');
   const take = async (file: string, fullPage: boolean) => {
-    await page.evaluate('new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))');
+    await drawn();
     await page.screenshot({ path: join(folder ?? '', `${file}.png`), fullPage, animations: 'disabled' });
   };
-  await fits();
-  if (folder === undefined) return;
-  await take(name, false);
-  if (!process.env['EVERY_LOOK']?.split(',').includes(name)) return;
-  const [before, wasDark] = [
-    page.viewportSize(),
-    await page.evaluate('matchMedia("(prefers-color-scheme: dark)").matches'),
-  ];
-  for (const [size, viewport] of Object.entries(sizes)) {
-    for (const colorScheme of ['light', 'dark'] as const) {
-      await page.setViewportSize(viewport);
-      await page.emulateMedia({ colorScheme });
-      await page.locator(`html[data-mantine-color-scheme=${colorScheme}]`).waitFor();
-      await fits();
-      await take(`${name}.${size}.${colorScheme}`, true);
+  const turn = async (colorScheme: 'light' | 'dark') => {
+    await page.emulateMedia({ colorScheme });
+    await page.locator(`html[data-mantine-color-scheme=${colorScheme}]`).waitFor();
+  };
+  const own = page.viewportSize()?.width === sizes.desk.width ? 'desk' : 'phone';
+  const isDark = await page.evaluate('matchMedia("(prefers-color-scheme: dark)").matches');
+  if (folder !== undefined) await take(name, false);
+  for (const size of [own === 'desk' ? 'phone' : 'desk', own] as const) {
+    await page.setViewportSize(sizes[size]);
+    await page.waitForFunction(`innerWidth === ${sizes[size].width} && ${isFitting}`);
+    await drawn();
+    if (folder === undefined || !process.env['EVERY_LOOK']) continue;
+    for (const scheme of isDark ? (['light', 'dark'] as const) : (['dark', 'light'] as const)) {
+      await turn(scheme);
+      await take(`${name}.${size}.${scheme}`, (await page.getByRole('dialog').count()) === 0);
     }
   }
-  await page.setViewportSize(before ?? sizes.desk);
-  await page.emulateMedia({ colorScheme: wasDark ? 'dark' : 'light' });
 }

@@ -5,6 +5,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { after, type TestContext, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
+import { Redis } from 'ioredis';
 import type { Page } from 'playwright-core';
 import { servers as etcd } from '../../libs/engines/etcd/servers.ts';
 import { servers as redis } from '../../libs/engines/redis/servers.ts';
@@ -26,6 +27,7 @@ import {
   openBrowser,
   part,
   picture,
+  tabTo,
   untilTexts,
 } from './browser.ts';
 import { folder, quorate, startUi } from './command.ts';
@@ -33,10 +35,16 @@ import { folder, quorate, startUi } from './command.ts';
 /** The console on a sandbox with real databases. The tests follow each other, as the life of the cluster `orders` goes on. */
 
 const { paths: programs } = await findPrograms(programsNeeded({ kube: false, nats: false, redis: false }));
-const { KUBECONFIG, NATS_URL, REDIS_URL, ...environment } = process.env;
+const idler = join(folder, 'idler.mjs');
+await writeFile(
+  idler,
+  /^```js\n(.*?)^```$/ms.exec(await readFile('docs/outside-engines.md', 'utf8'))?.[1] ?? '',
+);
+const { KUBECONFIG, NATS_URL, REDIS_URL, ...inherited } = process.env;
+const environment = { ...inherited, QUORATE_ENGINES: idler };
 const images = await installedImages([etcd, redis]);
 const stack = await startStack({ dir: join(folder, 'run'), programs, environment, images, workers: 1 });
-const settings = { KUBECONFIG: stack.kubeconfigPath, NATS_URL: stack.natsUrl };
+const settings = { KUBECONFIG: stack.kubeconfigPath, NATS_URL: stack.natsUrl, QUORATE_ENGINES: idler };
 const kubectl = createKubectl(programs.kubectl ?? '', stack.kubeconfigPath);
 const [open, ui, version, redisVersion] = await Promise.all([
   ...([openBrowser(), startUi(['--no-open', '--allow-apply'], settings)] as const),
@@ -79,7 +87,10 @@ const own = (kind: string, name: string, spec: object) => ({
 const orders = (size: number) =>
   etcdCluster('orders', { size, version, pod: { etcdEnv: canaryEnvironment } });
 const place = { to: { claim: { name: 'backups' } } };
+const password = 'password-5d1e08c4';
 const items = [
+  { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'till' }, data: { password: btoa(password) } },
+  own('Redis', 'carts', { version: redisVersion, shards: 1, replicas: 2, password: { secret: 'till' } }),
   orders(3),
   own('Redis', 'sessions', { version: redisVersion }),
   own('Redis', 'tokens', { shards: 2 }),
@@ -125,13 +136,16 @@ async function edit(page: Page, line: string, text: string): Promise<void> {
 
 test('Now: all clusters, and first the one that needs a person', async (t) => {
   const page = await open(t, address);
-  for (const name of ['orders', 'sessions', 'ledger']) await row(page, name).getByText('Healthy').waitFor();
+  for (const name of ['orders', 'sessions', 'ledger', 'carts'])
+    await row(page, name).getByText('Healthy').waitFor();
   await row(page, 'tokens').getByText('Blocked').waitFor();
   await row(page, 'orders').getByText('3 of 3 serve, 1 can be lost').waitFor();
-  await untilTexts(page.locator('.which b'), ['tokens', 'ledger', 'orders', 'sessions']);
+  await untilTexts(page.locator('.which b'), ['tokens', 'ledger', 'orders', 'carts', 'sessions']);
   await picture(page, 'clusters');
   await row(page, 'tokens').click();
   await page.getByRole('note').getByText('correct the named fields').waitFor();
+  await page.locator('.fact').first().waitFor();
+  await picture(page, 'blocked');
   // For a later test. Its drill is a cluster too, for a while.
   await kubectl.feed(
     'apply',
@@ -157,6 +171,50 @@ test('Now: members in their groups, with their roles and whom they follow, on a 
   await picture(phone, 'phone');
   await button(phone, 'Turn light').tap();
   await phone.locator('html[data-mantine-color-scheme=light]').waitFor();
+});
+
+test('Now: a replica that is held back is shown behind, and by how much, until it has caught up', async (t) => {
+  const page = await openCluster(t, 'carts', { scheme: 'dark' });
+  const inStep = button(page, /: ready, replica, follows carts-\d, in step$/);
+  const untilInStep = () => until('two are in step', async () => (await inStep.count()) === 2, limitMs);
+  await untilInStep();
+  await page.getByText('3 of 3 serve, 1 can be lost').waitFor();
+  const connectTo = async (role: string) => {
+    const words = await button(page, RegExp(`: ready, ${role}`))
+      .first()
+      .getAttribute('aria-label');
+    const name = words?.split(':')[0] ?? '';
+    const host = await kubectl.run('get', 'pod', name, '-o', 'jsonpath={.status.podIP}');
+    const client = new Redis({ host, password });
+    t.after(() => client.disconnect());
+    return { name, client };
+  };
+  const [primary, replica] = await Promise.all([connectTo('primary'), connectTo('replica')]);
+  // The next look would find it too, within ten seconds.
+  const wake = (why: string) => kubectl.run('annotate', 'redis', 'carts', `${why}=true`);
+  const untilCopied = () =>
+    until('both replicas have all', async () => (await primary.client.wait(2, 1000)) === 2);
+
+  await primary.client.set('small', 'x');
+  await untilCopied();
+  await replica.client.call('CLIENT', 'PAUSE', limitMs, 'WRITE');
+  await primary.client.set('large', Buffer.alloc(11_000_000));
+  await primary.client.wait(1, limitMs);
+  await wake('held');
+  await button(page, `${replica.name}: ready, replica, follows ${primary.name}, behind by over 10 MB`)
+    .getByText('over 10 MB')
+    .waitFor();
+  await inStep.first().waitFor();
+  await picture(page, 'behind');
+  await replica.client.call('CLIENT', 'UNPAUSE');
+  await untilCopied();
+  await wake('released');
+  await untilInStep();
+
+  // For the last test: to look ahead, the console reads the password, without which no member would answer.
+  await page.getByRole('tab', { name: 'Next' }).click();
+  await edit(page, 'paused: false', 'paused: true');
+  await part(page, 'What it would do').getByText('3 of 3 serve').first().waitFor();
 });
 
 test('it follows live, and after its server was away; a click tells what "quorate why" does', async (t) => {
@@ -306,9 +364,18 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   await edit(page, 'sise: 3', 'size: many');
   await outlook.getByText(/spec\.size: .*expected number/).waitFor();
   await page.locator('.cm-lintRange-error', { hasText: 'many' }).waitFor();
+  await picture(page, 'errors');
   await edit(page, 'size: many', 's');
-  await page.keyboard.type('i');
-  await page.getByRole('option', { name: /^size/ }).click();
+  for (const key of ['Backspace', 'Control+Space']) await page.keyboard.press(key);
+  await page.getByRole('option', { name: /^backup/ }).waitFor();
+  await picture(page, 'completion');
+  await page.keyboard.type('siz');
+  await page
+    .locator('.cm-tooltip:not(.cm-tooltip-autocomplete-disabled) [aria-selected]', { hasText: /^size/ })
+    .waitFor();
+  // The editor takes no key for a list that it has opened less than 75 ms ago.
+  await page.waitForTimeout(100);
+  await page.keyboard.press('Enter');
   await page.keyboard.type('4');
 
   const steps = outlook.getByRole('list', { name: 'Steps' }).locator('b');
@@ -331,8 +398,19 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   await outlook.getByText('stands for no secret in that place').waitFor();
   await edit(page, 'repository:', 'repository: quay.io/coreos/etcd');
 
-  await button(page, 'Apply…').click();
-  await button(page.getByRole('dialog'), 'Apply').click();
+  // The editor does not keep the Tab, and the dialog gives the focus back.
+  const focused = (name: string) => button(page, name).and(page.locator(':focus'));
+  await button(page, 'Apply…').waitFor();
+  await tabTo(page, /^Apply…$/);
+  await page.keyboard.press('Enter');
+  await focused('Cancel').waitFor();
+  await picture(page, 'apply');
+  await page.keyboard.press('Escape');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await focused('Apply…').press('Enter');
+  await focused('Cancel').waitFor();
+  await tabTo(page, /^Apply$/);
+  await page.keyboard.press('Enter');
   await untilLed(page, 3);
   assert.equal(
     await kubectl.run('get', 'etcd', 'orders', '-o', 'jsonpath={.spec.pod.etcdEnv[0].value}'),
@@ -340,8 +418,28 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   );
 });
 
-test('the planted secret has not reached the page', () => {
-  for (const place of ['"name":"CANARY"', 'name: CANARY', '"digest"'])
+test('a cluster of an engine from outside has its Now, Then and Next', async (t) => {
+  await kubectl.feed('apply', {
+    ...own('Idler', 'naps', { members: 1 }),
+    apiVersion: 'acme.example/v1alpha1',
+  });
+  const page = await openCluster(t, 'naps');
+  await part(page, 'Members').getByText('1 of 1 serve').waitFor();
+  await page.getByRole('tab', { name: 'Then' }).click();
+  await page.locator('.vis-range', { hasText: 'Healthy' }).first().waitFor({ state: 'attached' });
+  await button(part(page, 'At this moment'), /^naps-0: ready/).click();
+  await part(page, 'Why').getByText('pod/naps-0 was made').waitFor();
+  await page.getByRole('tab', { name: 'Next' }).click();
+  const outlook = part(page, 'What it would do');
+  await edit(page, 'members: 1', 'menbers: 1');
+  await outlook.getByText('spec.menbers: there is no such field').waitFor();
+  await edit(page, 'menbers: 1', 'members: 2');
+  await outlook.getByText('2 of 2 serve').first().waitFor();
+});
+
+test('the planted variable and the password have not reached the page', () => {
+  for (const place of ['"name":"CANARY"', 'name: CANARY', '"digest"', '"REDISCLI_AUTH"', 'secret: till'])
     assert.ok(way.received.includes(place), place);
-  assert.ok(!way.received.includes(canary));
+  for (const secret of [canary, password, btoa(password), Buffer.from(password).toString('hex')])
+    assert.ok(!way.received.includes(secret), secret);
 });

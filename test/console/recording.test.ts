@@ -9,7 +9,18 @@ import type { Page } from 'playwright-core';
 import { encodeRecording, type RecordingEntry } from '../../libs/engine/recording.ts';
 import { readRecording, writeRecording } from '../../services/cli/records/file.ts';
 import { until } from '../wait.ts';
-import { button, drop, limitMs, membersIn, openBrowser, part, picture, untilTexts } from './browser.ts';
+import {
+  button,
+  costMs,
+  drop,
+  limitMs,
+  membersIn,
+  openBrowser,
+  part,
+  picture,
+  tabTo,
+  untilTexts,
+} from './browser.ts';
 import { folder, quorate } from './command.ts';
 
 /** The page as a file, with no server at all, on the recording of a real run: a person deletes a pod of a cluster of three. */
@@ -62,26 +73,16 @@ test('page and recording are one file, which can be used by the keyboard alone',
   await quorate(['ui', '--from', recording, '--export', incident]);
   const page = await open(t, `file://${incident}`);
   await untilMembers(page, 'db-1,db-3,db-4');
-  // After the last button the focus is on the body, whose text has everything.
-  const focusedButton =
-    '((it) => it?.ariaLabel ?? it?.textContent)(document.activeElement.closest("button"))';
-  const tabTo = async (name: RegExp) => {
-    for (let presses = 0; presses < 120; presses++) {
-      await page.keyboard.press('Tab');
-      if (name.test(String(await page.evaluate(focusedButton)))) return;
-    }
-    assert.fail(`Tab does not lead to ${name}`);
-  };
   await page.keyboard.press('j');
   await part(page, 'Around this moment')
     .locator('[aria-current=true]', { hasText: 'pod/db-4 is ready' })
     .waitFor();
-  await tabTo(/^db-4: /);
+  await tabTo(page, /^db-4: /);
   await page.keyboard.press('Enter');
   await part(page, 'Why').getByText('pod/db-4 was made').waitFor();
   await page.keyboard.press('c');
   await part(page, 'What differs').waitFor();
-  await tabTo(/pod\/db-2 was deleted at/);
+  await tabTo(page, /pod\/db-2 was deleted at/);
   await page.keyboard.press('Enter');
   await moment(page).getByText('07:15:20.740').waitFor();
   await part(page, 'What differs').getByRole('row', { name: 'db-4 not there ready' }).waitFor();
@@ -102,6 +103,7 @@ test('a file that was changed or cut off is refused, and what a recording says i
     await drop(page, join(folder, words));
     await page.getByRole('alert').getByText(words).waitFor();
   }
+  await picture(page, 'refused');
   const markup = '<img src=x class=planted>';
   const hostile = JSON.stringify(entries).replaceAll('Healthy', markup);
   await writeRecording(join(folder, 'hostile'), header, JSON.parse(hostile));
@@ -131,31 +133,20 @@ test('100,000 records of one cluster: the page holds only what can be seen, and 
     createWriteStream(long),
   );
   const page = await open(t, `file://${empty}`);
-  const session = await page.context().newCDPSession(page);
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  /** In time of the processor, which is the same on a busy machine. */
-  const costMs = async (work: () => Promise<unknown>) => {
-    const spent = async () =>
-      (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')
-        ?.value ?? 0;
-    const before = await spent();
-    await work();
-    return Math.round(((await spent()) - before) * 1000);
-  };
-  const openMs = await costMs(async () => {
+  const openMs = await costMs(page, async () => {
     await drop(page, long);
     await moment(page).getByText('2026-11-22').waitFor();
     await page.locator('.vis-point').first().waitFor();
   });
   assert.ok((await page.locator('.vis-point, .vis-range').count()) < 700);
-  const whyMs = await costMs(async () => {
+  const whyMs = await costMs(page, async () => {
     await page.locator('.member[aria-label^="db-4"]').click();
     await page.locator('.answer', { hasText: 'pod/db-4 was made at 2026-11-22' }).waitFor();
   });
-  const keyMs = await costMs(async () => {
+  const keyMs = await costMs(page, async () => {
     await page.keyboard.press('j');
     await page.locator('.answer', { hasText: 'pod/db-4 changed' }).waitFor();
   });
   t.diagnostic(`opened in ${openMs} ms, why in ${whyMs} ms, a key in ${keyMs} ms`);
-  assert.ok(whyMs < 3000 && keyMs < 3000);
+  assert.ok(openMs < 40_000 && whyMs < 3000 && keyMs < 3000);
 });

@@ -13,7 +13,7 @@ import { reply, startScriptedApi, testToken } from '../kube-api.ts';
 import { startNats } from '../servers.ts';
 import { startService } from '../service-process.ts';
 import { until } from '../wait.ts';
-import { button, limitMs, openBrowser, untilTexts } from './browser.ts';
+import { button, costMs, limitMs, openBrowser, picture, untilTexts } from './browser.ts';
 import { folder, startUi } from './command.ts';
 
 /**
@@ -141,19 +141,32 @@ test('1,000 clusters of two kubes: the one that does not serve is first, and any
   const rows = page.locator('.clusters a');
   assert.match(await rows.first().innerText(), /^db777\s.*team-17 · far\s+Not serving/);
   assert.equal(await rows.count(), 50);
-  const beganMs = performance.now();
-  await page.reload();
-  await page.getByRole('heading', { name: '1,000 clusters' }).waitFor();
-  t.diagnostic(`loaded and shown in ${Math.round(performance.now() - beganMs)} ms`);
-  await page.keyboard.press('/');
-  await page.keyboard.type('local bank');
-  await until('one is left', async () => (await rows.count()) === 1);
+  await picture(page, 'thousand');
+  const showMs = await costMs(page, async () => {
+    await page.reload();
+    await page.getByRole('heading', { name: '1,000 clusters' }).waitFor();
+  });
+  // It listens for keys a moment after it is drawn.
+  await until('the field has the focus', async () => {
+    await page.keyboard.press('/');
+    return page.evaluate('document.activeElement.type === "search"');
+  });
+  const findMs = await costMs(page, async () => {
+    await page.keyboard.type('local bank');
+    await untilTexts(page.locator('.which b'), ['accounts']);
+  });
+  const metrics = (await service.get('/metrics'))?.text ?? '';
+  const serverMs = Math.round(Number(/^process_cpu_seconds_total\S* (\S+)/m.exec(metrics)?.[1]) * 1000);
+  t.diagnostic(`shown in ${showMs} ms, found in ${findMs} ms; the server took ${serverMs} ms since it began`);
+  assert.ok(showMs < 5000 && findMs < 5000 && serverMs < 20_000);
   await rows.press('Enter');
   await button(page, /^accounts-4: ready/).waitFor();
 });
 
 test('each user sees what Kubernetes lets them, and no more once a right is taken away', async (t) => {
   const page = await open(t, address);
+  await page.getByRole('heading', { name: 'Sign in' }).waitFor();
+  await picture(page, 'sign-in');
   await signIn(page, 'forged');
   await page.getByText('Kubernetes does not take the token').waitFor();
   await signIn(page, 'shopkeeper');
@@ -187,6 +200,7 @@ test('each user sees what Kubernetes lets them, and no more once a right is take
 
   rights['shopkeeper'] = () => false;
   await page.getByText('There is no cluster that you may see.').waitFor();
+  await picture(page, 'empty');
 });
 
 test('the chart gives it the rights that it uses and no others, and none while it is off', async () => {

@@ -59,7 +59,7 @@ test('the chart loads it in every service, with the rights for its kind', async 
   const { group, plural } = values.engines[0];
   assert.equal(parse(await quorate(['crd', 'idler'])).metadata.name, `${plural}.${group}`);
 
-  const objects = await render(values);
+  const objects = await render({ ...values, console: { enabled: true } });
   for (const { kind, spec } of workloadsOf(objects).filter((each) => each.kind === 'Deployment')) {
     const named = spec.template.spec.containers[0]?.env?.find(({ name }) => name === 'QUORATE_ENGINES');
     assert.equal(named?.value, '@acme/idler', kind);

@@ -1,4 +1,5 @@
 import type { RecordingEntry } from '../../../libs/engine/recording.ts';
+import type { Schema } from '../../../libs/kube/schema.ts';
 import type { Foreseen } from '../../cli/foresee/foresee.ts';
 import type { Picture } from './picture.ts';
 
@@ -42,6 +43,8 @@ export type RecordsLine = RecordingEntry | { isWhole: true };
 export interface Editable {
   /** YAML, with a token in place of each secret. */
   text: string;
+  /** Of its spec, as in its CustomResourceDefinition. */
+  schema: Schema;
   /** Why the user cannot apply an edit; absent where they can. */
   readOnly?: string;
 }

@@ -1,3 +1,4 @@
+import { behindText } from '../../../libs/engine/behind.ts';
 import type { KnownCluster } from '../../cli/follow/state.ts';
 import { marginText } from '../../cli/show/forecast.ts';
 import { differences } from '../../cli/story/differences.ts';
@@ -37,12 +38,12 @@ function pointsOf(cluster: KnownCluster | undefined): Map<string, string> {
   ]);
 }
 
-export const memberWords = ({ state, role, follows, lag, restarts }: Member): string =>
+export const memberWords = ({ state, role, follows, lag, behind, restarts }: Member): string =>
   [
     state,
     role,
     follows && `follows ${follows}`,
-    lag,
+    behind ? `behind by ${behindText(behind)}` : lag,
     restarts > 0 && `${restarts} ${restarts === 1 ? 'restart' : 'restarts'}`,
   ]
     .filter(Boolean)

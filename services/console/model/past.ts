@@ -3,7 +3,7 @@ import type { Decision } from '../../../libs/engine/decision.ts';
 import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { plannerOf } from '../../../libs/engines/planners.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
-import type { KubeObject } from '../../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { KnownCluster } from '../../cli/follow/state.ts';
 import { idOf } from '../../cli/records/entry.ts';
 import { createTeller, type StoryEntry, timedInOrder } from '../../cli/story/story.ts';
@@ -75,7 +75,10 @@ export function lastOfEach({ records }: Past, moment: number): RecordingEntry[] 
 /** Whether it is an event of the cluster's custom resource. */
 export function isOfResource(key: string, entry: RecordingEntry): boolean {
   const kind = plannerOf(key.slice(0, key.indexOf('/')))?.resource.kind;
-  return kind !== undefined && objectIn(entry)?.kind === kind;
+  const object = objectIn(entry);
+  if (!object || kind !== undefined) return object !== undefined && object.kind === kind;
+  // The kind of an engine from outside is not known here. But all else of a cluster has Quorate's labels.
+  return object.metadata.labels?.[labels.engine] === undefined && key.endsWith(`/${object.metadata.name}`);
 }
 
 /** The cluster as it was known at a moment; `undefined` where there was none. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Engine } from '../../../libs/engine/contract.ts';
-import { forecast } from '../../../libs/engine/forecast.ts';
+import { forecast, spareOf } from '../../../libs/engine/forecast.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { createMemoryKube } from '../../../libs/kube/memory-kube.ts';
@@ -35,18 +35,19 @@ async function factsAtRest(engine: Engine, asked: object): Promise<unknown> {
   return facts;
 }
 
-const databases: [name: string, spec: object, lag: string | undefined][] = [
-  ['etcd', { size: 3 }, 'in step'],
-  ['mysql', { members: 3 }, 'in step'],
-  ['mongodb', {}, 'in step'],
-  ['kafka', {}, 'in step'],
-  ['redis', { shards: 1, replicas: 2 }, undefined],
-  ['zookeeper', {}, undefined],
-  ['nats', {}, undefined],
+const databases: [name: string, spec: object][] = [
+  ['etcd', { size: 3 }],
+  ['mysql', { members: 3 }],
+  ['mongodb', {}],
+  ['kafka', {}],
+  ['redis', { shards: 1, replicas: 2 }],
+  ['zookeeper', {}],
+  ['nats', {}],
+  ['postgres', {}],
 ];
 
-for (const [name, spec, lag] of databases) {
-  test(`${name}: at rest two members follow the one that leads`, async () => {
+for (const [name, spec] of databases) {
+  test(`${name}: at rest two members follow the one that leads, and one can be lost`, async () => {
     const engine = engineOf(name) ?? assert.fail(name);
     const facts = await factsAtRest(engine, spec);
     const [roles = {}, ties = {}] = [engine.roles?.(facts), engine.ties?.(facts)];
@@ -58,16 +59,18 @@ for (const [name, spec, lag] of databases) {
       member === head ? [] : [[tie.follows, tie.lag]],
     );
     assert.deepEqual(others, [
-      [head, lag],
-      [head, lag],
+      [head, 'in step'],
+      [head, 'in step'],
     ]);
+    assert.equal(spareOf(engine.margin?.(facts) ?? assert.fail()), 1);
   });
 }
 
-test('postgres: a replica follows whom it names, and is cut off while it does not hear that one', () => {
+test('postgres: a replica follows whom it names, and is cut off while it does not hear that one, and behind by what that one says', () => {
+  const behind = { over: 10, unit: 'seconds' };
   const said = (follows: string | null, isLinked: boolean) => ({
     ok: true,
-    value: { isPrimary: follows === null, follows, isLinked },
+    value: { isPrimary: follows === null, follows, isLinked, copies: ['b'], behind: { b: behind } },
   });
   const members = {
     a: said(null, false),
@@ -76,7 +79,7 @@ test('postgres: a replica follows whom it names, and is cut off while it does no
     d: { ok: false, error: 'silent' },
   };
   assert.deepEqual(engineOf('postgres')?.ties?.({ members }), {
-    ...{ a: {}, b: { follows: 'a', lag: undefined } },
+    ...{ a: {}, b: { follows: 'a', lag: 'behind', behind } },
     ...{ c: { follows: 'a', lag: 'cut off' }, d: {} },
   });
 });

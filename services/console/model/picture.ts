@@ -1,5 +1,6 @@
 import type { StandingBlock } from '../../../libs/engine/blocked.ts';
 import type { Condition, Margin, Tie } from '../../../libs/engine/contract.ts';
+import type { Planner } from '../../../libs/engine/decide.ts';
 import { spareOf } from '../../../libs/engine/forecast.ts';
 import { plannerOf } from '../../../libs/engines/planners.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
@@ -36,11 +37,17 @@ interface Status {
 
 const statusOf = (resource: KubeObject) => (resource['status'] ?? {}) as Status;
 
-/** Backups and restores have keys and passes too, but no members. */
-export const hasMembers = (engine: string): boolean => plannerOf(engine)?.roles !== undefined;
-
-export function pictureOf({ engine, resource, pods, decision }: KnownCluster): Picture {
+/** Backups and restores have keys and passes too, but no members. An engine from outside has no planner here, and is a database. */
+export function hasMembers(engine: string): boolean {
   const planner = plannerOf(engine);
+  return planner === undefined || planner.roles !== undefined;
+}
+
+/** Without a planner it has no roles, ties or margin: the page has none of an engine from outside. */
+export function pictureOf(
+  { engine, resource, pods, decision }: KnownCluster,
+  planner: Planner | undefined = plannerOf(engine),
+): Picture {
   const facts = planner && decision && factsOf(planner, decision);
   const last = planner && decision && { decision, roles: rolesOf(planner, decision) };
   const { version, members, lastPass } = viewCluster(engine, resource, pods, last);

@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { plannerOf } from '../../../libs/engines/planners.ts';
+import { structuralSchemaOf } from '../../../libs/kube/schema.ts';
 import { problemsIn, suggestionsAfter } from './schema.ts';
 
-const { resource } = plannerOf('redis') ?? assert.fail();
+const { spec } = plannerOf('redis')?.resource ?? assert.fail();
+const kind = { spec, schema: structuralSchemaOf(spec) };
 
 test('what is wrong is told with its place, whatever is typed', () => {
-  const marked = (text: string) => problemsIn(text, resource).map(({ from, to }) => text.slice(from, to));
+  const marked = (text: string) => problemsIn(text, kind).map(({ from, to }) => text.slice(from, to));
   assert.deepEqual(marked('spec:\n  shards: 3\n  config: {maxmemory: 2gb}\n'), []);
   assert.deepEqual(marked('spec:\n  shards: 2\n  storage:\n    size: 1Gi\n    constructor: 1\n'), [
     'constructor',
@@ -16,8 +18,15 @@ test('what is wrong is told with its place, whatever is typed', () => {
     assert.equal(marked(text).length, 1, text);
 });
 
+test('a field that is missing is told at the name of what lacks it', () => {
+  const { spec } = plannerOf('etcd')?.resource ?? assert.fail();
+  assert.deepEqual(problemsIn('spec:\n  paused: true\n', { spec, schema: structuralSchemaOf(spec) }), [
+    { from: 0, to: 4, message: 'spec.size: is missing' },
+  ]);
+});
+
 test('fields are offered by the place, and values by the field', () => {
-  const offered = (text: string) => suggestionsAfter(text, resource).map(({ label }) => label);
+  const offered = (text: string) => suggestionsAfter(text, kind).map(({ label }) => label);
   assert.ok(offered('spec:\n  storage:\n    size: 1Gi\n  ').includes('shards'));
   assert.ok(offered('spec:\n  shards: 3\n  storage:\n    ').includes('size'));
   assert.deepEqual(offered('spec:\n  backup:\n    drill: '), ['daily', 'weekly', 'monthly']);

@@ -1,7 +1,7 @@
 import { isMap, isNode, isScalar, isSeq, type Node, parseDocument } from 'yaml';
+import type { z } from 'zod';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
-import type { ResourceDefinition } from '../../../libs/kube/definition.ts';
-import { type Schema, structuralSchemaOf } from '../../../libs/kube/schema.ts';
+import type { Schema } from '../../../libs/kube/schema.ts';
 
 /** What the schema of a kind says about a text that is being written. Pure. */
 
@@ -12,12 +12,19 @@ export interface Problem {
   message: string;
 }
 
-const rootOf = ({ spec }: ResourceDefinition): Schema => ({
-  properties: { apiVersion: {}, kind: {}, metadata: {}, spec: structuralSchemaOf(spec) },
+/** What is known of a kind's spec. */
+export interface Kind {
+  schema: Schema;
+  /** As workers check it. The page lacks that of an engine from outside: its wrong values are told by the plan. */
+  spec: z.ZodType | undefined;
+}
+
+const rootOf = ({ schema }: Kind): Schema => ({
+  properties: { apiVersion: {}, kind: {}, metadata: {}, spec: schema },
 });
 
 /** What a worker would refuse, in its words, and the fields that the API would drop without one. */
-export function problemsIn(text: string, resource: ResourceDefinition): Problem[] {
+export function problemsIn(text: string, kind: Kind): Problem[] {
   const document = parseDocument(text, { prettyErrors: false });
   if (document.errors.length > 0)
     return document.errors.map(({ pos: [from, to], message }) => ({ from, to, message }));
@@ -29,14 +36,19 @@ export function problemsIn(text: string, resource: ResourceDefinition): Problem[
     // An alias that leads nowhere is found only now.
     return [{ from: 0, to: text.length, message: messageOf(error) }];
   }
-  const read = resource.spec.safeParse(written.spec ?? {});
-  const refused = (read.error?.issues ?? []).map(({ path: within, message }) => {
+  const read = kind.spec?.safeParse(written.spec ?? {});
+  const refused = (read?.error?.issues ?? []).map(({ path: within, message }) => {
     const path = ['spec', ...within];
-    // A field that is missing has no place: the nearest that has one stands for it.
     const nodes = path.map((_, index) => document.getIn(path.slice(0, index + 1), true)).filter(isNode);
-    return { ...placeOf(nodes.at(-1)), message: `${path.join('.')}: ${message}` };
+    if (nodes.length === path.length)
+      return { ...placeOf(nodes.at(-1)), message: `${path.join('.')}: ${message}` };
+    // A field that is missing has no place: the name of the nearest that has one stands for it.
+    const around = nodes.at(-2) ?? document.contents;
+    const name = isMap(around) && around.items.find(({ value }) => value === nodes.at(-1))?.key;
+    const words = message.endsWith('received undefined') ? 'is missing' : message;
+    return { ...placeOf(isNode(name) ? name : nodes.at(-1)), message: `${path.join('.')}: ${words}` };
   });
-  return [...unknownIn(document.contents, rootOf(resource), []), ...refused];
+  return [...unknownIn(document.contents, rootOf(kind), []), ...refused];
 }
 
 const placeOf = (node: Node | undefined) => ({ from: node?.range?.[0] ?? 0, to: node?.range?.[1] ?? 0 });
@@ -66,7 +78,7 @@ export interface Suggestion {
  * What can follow a text: the fields of the place where it ends, or the values of its last field. It goes by indentation, since a
  * text that is being typed is seldom YAML.
  */
-export function suggestionsAfter(text: string, resource: ResourceDefinition): Suggestion[] {
+export function suggestionsAfter(text: string, kind: Kind): Suggestion[] {
   const lines = text.split('\n').map((line) => /^([ -]*)(?:([\w./-]+):)?(.*)$/.exec(line) ?? []);
   const [, indent = '', field] = lines.pop() ?? [];
   const path: string[] = [];
@@ -77,7 +89,7 @@ export function suggestionsAfter(text: string, resource: ResourceDefinition): Su
     depth = before.length;
   }
   const inner = (schema: Schema | undefined, name: string) => (schema?.items ?? schema)?.properties?.[name];
-  const schema = path.reduce(inner, rootOf(resource));
+  const schema = path.reduce(inner, rootOf(kind));
   if (field !== undefined) {
     const own = inner(schema, field);
     const values = own?.type === 'boolean' ? [true, false] : ((own?.['enum'] ?? []) as unknown[]);

@@ -151,7 +151,7 @@ function Views({ source }: { source: Source }) {
     <>
       {error !== undefined && <Failure error={error} />}
       {troubles.map((trouble) => (
-        <Alert key={trouble} color="orange" icon={<TriangleAlert size={18} />} py="xs">
+        <Alert key={trouble} className="warning" icon={<TriangleAlert size={18} />} py="xs">
           {trouble}
         </Alert>
       ))}

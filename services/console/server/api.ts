@@ -3,6 +3,7 @@ import { engineOf } from '../../../libs/engines/index.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { type ConnectOptions, connectKube } from '../../../libs/kube/client.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
+import { structuralSchemaOf } from '../../../libs/kube/schema.ts';
 import { wait } from '../../../libs/service/backoff.ts';
 import type { Installed } from '../../cli/follow/installed.ts';
 import { fieldManager } from '../../cli/foresee/edit.ts';
@@ -44,7 +45,8 @@ export function apiOf(sources: Sources): Api {
       resource: (asked) =>
         editing(sources, asked, 'see', async (edited, user): Promise<Editable> => {
           const readOnly = await whyReadOnly(sources, user, asked);
-          return { text: await resourceText(edited), ...(readOnly && { readOnly }) };
+          const schema = structuralSchemaOf(edited.engine.resource.spec);
+          return { text: await resourceText(edited), schema, ...(readOnly && { readOnly }) };
         }),
       // To look ahead is to ask the members, with their passwords. In another kube the console lends its own rights for that.
       plan: (asked) => editing(sources, asked, 'edit', (edited) => planEdit(edited, asked.text)),

@@ -1,4 +1,4 @@
-import { engines } from '../../../libs/engines/index.ts';
+import { engineOf, engines } from '../../../libs/engines/index.ts';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import type { WatchableKube } from '../../../libs/kube/client.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
@@ -56,7 +56,7 @@ export function createFleet(natsUrl: string | undefined): Fleet {
         if (before && versions.get(before) === version) return before;
         const fresh = {
           ...address,
-          picture: pictureOf(cluster),
+          picture: pictureOf(cluster, engineOf(cluster.engine)),
           backups: own.map(keptBackup).sort((a, b) => b.time.localeCompare(a.time)),
         };
         versions.set(fresh, version);

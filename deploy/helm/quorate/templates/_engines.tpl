@@ -124,6 +124,9 @@
   resources: [pods]
   verbs: [list, watch]
 {{- range .Values.engines }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .plural }}]
+  verbs: [list, watch]
 {{- end }}
 {{- end }}
 {{- define "quorate.observer.engineRules" }}

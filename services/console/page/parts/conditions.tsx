@@ -2,6 +2,7 @@ import { Alert, Text } from '@mantine/core';
 import { OctagonAlert } from 'lucide-react';
 import type { Blocked } from '../../../../libs/engine/contract.ts';
 import type { Picture, Tone } from '../../model/picture.ts';
+import { Unbroken } from './painted.tsx';
 import { Quiet } from './panel.tsx';
 import { ToneIcon } from './tone.tsx';
 
@@ -60,7 +61,11 @@ export function Conditions({
               <ToneIcon tone={tone} size={18} />
               <span>
                 <b>{words}</b>
-                {condition.type !== 'Blocked' && <small className="sentence">{condition.message}</small>}
+                {condition.type !== 'Blocked' && (
+                  <small className="sentence">
+                    <Unbroken text={condition.message ?? ''} />
+                  </small>
+                )}
               </span>
             </button>
           )
@@ -78,8 +83,8 @@ export function Conditions({
 /** Which rule holds Quorate back, what it saw, and what a person can do. */
 export function BlockedNote({ blocked: { rule, evidence, action } }: { blocked: Blocked }) {
   return (
-    <Alert color="red" icon={<OctagonAlert size={18} />} title={`Blocked: ${rule}`} role="note">
-      <Text size="sm" className="sentence">
+    <Alert className="bad" icon={<OctagonAlert size={18} />} title={`Blocked: ${rule}`} role="note">
+      <Text size="sm" className="long">
         {evidence}
       </Text>
       <Text size="sm" mt={6}>

@@ -6,8 +6,7 @@ import { linter, lintGutter } from '@codemirror/lint';
 import { tags } from '@lezer/highlight';
 import { basicSetup, EditorView } from 'codemirror';
 import { useEffect, useRef } from 'react';
-import type { ResourceDefinition } from '../../../../libs/kube/definition.ts';
-import { problemsIn, suggestionsAfter } from '../../model/schema.ts';
+import { type Kind, problemsIn, suggestionsAfter } from '../../model/schema.ts';
 
 const colours = HighlightStyle.define([
   { tag: tags.propertyName, color: 'var(--busy)' },
@@ -18,12 +17,12 @@ const colours = HighlightStyle.define([
 interface EditorProps {
   /** The text that it begins with. */
   initial: string;
-  resource: ResourceDefinition;
+  kind: Kind;
   changed(text: string): void;
 }
 
 /** YAML with what the schema of its kind knows: fields and values to choose, and what is wrong. Tab leaves it, as any field. */
-export function Editor({ initial, resource, changed }: EditorProps) {
+export function Editor({ initial, kind, changed }: EditorProps) {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const complete = (context: CompletionContext) => {
@@ -31,12 +30,12 @@ export function Editor({ initial, resource, changed }: EditorProps) {
       if (!word || (word.text === '' && !context.explicit)) return null;
       return {
         from: word.from,
-        options: suggestionsAfter(context.state.sliceDoc(0, word.from), resource),
+        options: suggestionsAfter(context.state.sliceDoc(0, word.from), kind),
         validFor: /^[\w.-]*$/,
       };
     };
     const problems = ({ state: { doc } }: EditorView) =>
-      problemsIn(doc.toString(), resource).map(({ from, to, message }) => ({
+      problemsIn(doc.toString(), kind).map(({ from, to, message }) => ({
         ...{ from: Math.min(from, doc.length), to: Math.min(to, doc.length) },
         ...{ message, severity: 'error' as const },
       }));
@@ -55,6 +54,6 @@ export function Editor({ initial, resource, changed }: EditorProps) {
       ],
     });
     return () => view.destroy();
-  }, [initial, resource, changed]);
+  }, [initial, kind, changed]);
   return <div ref={element} className="editor" />;
 }

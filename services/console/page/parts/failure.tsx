@@ -1,4 +1,4 @@
-import { Alert, Text } from '@mantine/core';
+import { Alert, Code, Text } from '@mantine/core';
 import { CircleX } from 'lucide-react';
 import { Component, type ReactNode } from 'react';
 import { messageOf, QuorateError } from '../../../../libs/errors/catalogue.ts';
@@ -6,11 +6,17 @@ import { messageOf, QuorateError } from '../../../../libs/errors/catalogue.ts';
 /** What went wrong, and what to do about it. */
 export function Failure({ error }: { error: unknown }) {
   return (
-    <Alert color="red" icon={<CircleX size={18} />} py="sm">
+    <Alert className="bad" icon={<CircleX size={18} />} py="sm">
       <Text size="sm" fw={600} className="sentence">
         {messageOf(error)}
       </Text>
-      {error instanceof QuorateError && <Text size="sm">{error.help}</Text>}
+      {error instanceof QuorateError && (
+        <Text size="sm">
+          {error.help
+            .split('`')
+            .map((part, index) => (index % 2 === 0 ? part : <Code key={part}>{part}</Code>))}
+        </Text>
+      )}
     </Alert>
   );
 }

@@ -28,7 +28,7 @@ export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { 
         {changes.length === 0 && <Quiet>The edit changes nothing of the spec.</Quiet>}
       </Group>
       {notes.map((note) => (
-        <Alert key={note} color="orange" py="xs" role="note">
+        <Alert key={note} className="warning" py="xs" role="note">
           {note}
         </Alert>
       ))}

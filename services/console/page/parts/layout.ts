@@ -2,9 +2,12 @@ import type { Member } from '../../model/picture.ts';
 
 /** Where the members of a cluster stand in its picture, in pixels. Pure. */
 
-/** A phone has room for two groups side by side. */
-export const cardIn = (width: number) => ({ width: width < 400 ? 140 : 168, height: 70 });
-type Card = ReturnType<typeof cardIn>;
+/** A phone has room for two groups side by side. How far a member is behind takes another line. */
+export const cardOf = (members: readonly Member[], width: number) => ({
+  width: width < 400 ? 140 : 168,
+  height: members.some(({ behind }) => behind) ? 88 : 70,
+});
+type Card = ReturnType<typeof cardOf>;
 
 const gap = 14;
 /** Between one that is followed and those that follow, for the arrows. */
@@ -28,7 +31,7 @@ export interface Layout {
 
 /** Groups side by side as far as there is room, each row of them in the middle. */
 export function layOut(members: readonly Member[], width: number): Layout {
-  const card = cardIn(width);
+  const card = cardOf(members, width);
   const groups = [...Map.groupBy(members, ({ group }) => group ?? '')].sort(([one], [other]) =>
     one === '' || other === ''
       ? other.length - one.length

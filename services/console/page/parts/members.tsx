@@ -1,8 +1,9 @@
 import { useElementSize } from '@mantine/hooks';
 import { type Edge, Handle, MarkerType, type Node, type NodeProps, Position, ReactFlow } from '@xyflow/react';
+import { behindText } from '../../../../libs/engine/behind.ts';
 import { memberWords } from '../../model/compare.ts';
 import type { Member, Tone } from '../../model/picture.ts';
-import { cardIn, layOut } from './layout.ts';
+import { cardOf, layOut } from './layout.ts';
 import { Quiet } from './panel.tsx';
 import { ToneIcon } from './tone.tsx';
 
@@ -15,7 +16,7 @@ function toneOf({ ready, state, lag }: Member): Tone {
 }
 
 function MemberCard({ data: { member, isFollowed, ask } }: NodeProps<MemberNode>) {
-  const { name, role, state, lag, restarts } = member;
+  const { name, role, state, lag, behind, restarts } = member;
   const tone = toneOf(member);
   const words = memberWords(member);
   return (
@@ -38,6 +39,7 @@ function MemberCard({ data: { member, isFollowed, ask } }: NodeProps<MemberNode>
       <span className="state">
         {[state, lag, restarts > 0 && `↻ ${restarts}`].filter(Boolean).join(' · ')}
       </span>
+      {behind && <span className="state amount">{behindText(behind)}</span>}
       <Handle id="top" type="target" position={Position.Top} isConnectable={false} />
       <Handle id="side" type="target" position={Position.Left} isConnectable={false} />
       <Handle id="top" type="source" position={Position.Bottom} isConnectable={false} />
@@ -63,7 +65,7 @@ const still = {
 export function Members({ members, ask }: { members: readonly Member[]; ask(object: string): void }) {
   const { ref, width } = useElementSize();
   const { height, frames, places } = layOut(members, width);
-  const card = cardIn(width);
+  const card = cardOf(members, width);
   // Said and not measured, or arrows would be gone for a moment whenever something changes.
   const handles = [
     { id: 'top', type: 'target', position: Position.Top, x: card.width / 2, y: -3 },

@@ -8,7 +8,8 @@ export function Painted({ text }: { text: string }) {
   return text.split('\ue000').map((part, index) => {
     const [colour, words] = part.split('\ue001');
     return words === undefined ? (
-      part
+      // biome-ignore lint/suspicious/noArrayIndexKey: see below.
+      <Unbroken key={index} text={part} />
     ) : (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of one text have nothing but their order.
       <span key={index} data-paint={colour}>
@@ -17,3 +18,16 @@ export function Painted({ text }: { text: string }) {
     );
   });
 }
+
+/** No line ends within a date. */
+export const Unbroken = ({ text }: { text: string }) =>
+  text.split(/(\d{4}-\d\d-\d\d)/).map((part, index) =>
+    index % 2 === 0 ? (
+      part
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: see above.
+      <span key={index} className="whole">
+        {part}
+      </span>
+    ),
+  );

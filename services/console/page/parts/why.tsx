@@ -35,7 +35,8 @@ export function Why({ past, moment, about, go }: WhyProps) {
           <li key={place} className={link && 'decision' in link ? 'busy' : link ? 'warning' : 'idle'}>
             {link ? (
               <button type="button" onClick={() => follow(link)}>
-                <Painted text={text} /> <ArrowRight size={13} aria-hidden />
+                <Painted text={text} />
+                <ArrowRight size={14} aria-hidden />
               </button>
             ) : (
               <Painted text={text} />

@@ -65,7 +65,7 @@ export function FleetView({ clusters }: { clusters: ReadonlyMap<string, Cluster>
           onChange={(event) => setSearch(event.target.value)}
         />
       </Group>
-      <div className="tiles">
+      <div className="tiles" hidden={sorted.length === 0}>
         {tones
           .filter((each) => each !== 'idle' || each === tone || byTone.has(each))
           .map((each) => {
@@ -78,7 +78,7 @@ export function FleetView({ clusters }: { clusters: ReadonlyMap<string, Cluster>
                 aria-pressed={tone === each}
                 onClick={() => setTone(tone === each ? undefined : each)}
               >
-                <b>{count}</b> <span>{toneWords[each]}</span>
+                <b>{count}</b> <span>{each === 'bad' && count === 1 ? 'needs you' : toneWords[each]}</span>
               </button>
             );
           })}

@@ -31,22 +31,23 @@ function Edit({ kube, cluster, again }: { kube: string; cluster: string; again()
       (error) => setRead({ error }),
     );
   }, [address]);
-  const resource = plannerOf(cluster.split('/')[0] ?? '')?.resource;
   const { editable, error } = read;
+  const spec = plannerOf(cluster.split('/')[0] ?? '')?.resource.spec;
+  const kind = useMemo(() => editable && { schema: editable.schema, spec }, [editable, spec]);
   if (error !== undefined) return <Failure error={error} />;
-  if (!editable || !resource) return <Waiting>Reading the resource</Waiting>;
-  const problems = text === undefined ? [] : problemsIn(text, resource);
+  if (!editable || !kind) return <Waiting>Reading the resource</Waiting>;
+  const problems = text === undefined ? [] : problemsIn(text, kind);
   return (
     <div className="columns even">
       <Panel
         title="Resource"
         aside={
-          <Button size="compact-xs" variant="subtle" onClick={again}>
+          <Button size="compact-xs" variant="subtle" c="var(--busy)" onClick={again}>
             Load again
           </Button>
         }
       >
-        <Editor initial={editable.text} resource={resource} changed={setText} />
+        <Editor initial={editable.text} kind={kind} changed={setText} />
       </Panel>
       <Panel title="What it would do">
         {text === undefined || text === editable.text ? (
