@@ -52,8 +52,11 @@ const alone: Record<'sandbox' | 'real', string[]> = {
   real: ['life', 'installed', 'node', 'operator-upgrade'],
 };
 
-/** It runs when the rights are judged: pods that lose their accounts with a change of the size are refused as they end. */
-const last = 'sizes';
+/**
+ * These run one by one when the rights are judged. They take accounts away, of the console or by a change of the size, and pods are
+ * refused as they end.
+ */
+const last = ['console', 'sizes'];
 
 const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file));
 
@@ -73,7 +76,7 @@ async function runWanted(
   const isAsked = (name: string) =>
     only.length === 0 ? kubernetes === 'sandbox' || !sandboxOnly.includes(name) : only.includes(name);
   // What takes longest begins first, so that nothing is left to run alone at the end.
-  const wanted = files.filter((file) => isAsked(nameOf(file)) && nameOf(file) !== last).sort();
+  const wanted = files.filter((file) => isAsked(nameOf(file)) && !last.includes(nameOf(file))).sort();
   wanted.sort((a, b) => Number(isLong(b)) - Number(isLong(a)));
   const isAlone = (file: string) => alone[kubernetes].includes(nameOf(file));
   const together = wanted.filter((file) => !isAlone(file));
@@ -125,9 +128,9 @@ async function runOnReal(options: Options, kubeconfig: string): Promise<FileResu
     const files = globSync(['test/e2e/*.test.ts', 'test/e2e/real/*.test.ts']);
     const results = await runWanted(files, only, 'real');
     if (auditLog !== undefined) results.push(await checkRights(kubectl, auditLog));
-    if (only.length === 0 || only.includes(last)) {
-      const file = files.filter((each) => nameOf(each) === last);
-      results.push(...(await timed(last, () => runFiles(file, 1, title, stop.signal))));
+    for (const name of last.filter((each) => only.length === 0 || only.includes(each))) {
+      const file = files.filter((each) => nameOf(each) === name);
+      results.push(...(await timed(name, () => runFiles(file, 1, title, stop.signal))));
     }
     return results;
   } finally {
