@@ -67,11 +67,11 @@ test('the chart loads it in every service, with the rights for its kind', async 
   const { group, plural } = values.engines[0];
   assert.equal(parse(await quorate(['crd', 'idler'])).metadata.name, `${plural}.${group}`);
 
-  const objects = await render({ ...values, ...replicated });
+  const objects = await render({ ...values, ...replicated, console: { enabled: true } });
   const services = workloadsOf(objects).filter(({ metadata }) =>
-    /(watcher|worker|observer)$/.test(metadata.name),
+    /(watcher|worker|observer|console)$/.test(metadata.name),
   );
-  assert.equal(services.length, 3);
+  assert.equal(services.length, 4);
   for (const { kind, spec } of services) {
     const named = spec.template.spec.containers[0]?.env?.find(({ name }) => name === 'QUORATE_ENGINES');
     assert.equal(named?.value, '@acme/idler', kind);
