@@ -121,18 +121,21 @@ describe('controllers with pods of their own, and partitions that move', () => {
     await goesOn(t);
   });
 
-  tell(`${mib} MiB are spread over five brokers, while all workers are killed`, async (t) => {
-    await patch({ moveRate: '10Ki' });
-    await cluster.until('they are on their way again', () => (told()?.partitions.moving ?? 0) > 0);
-    // On a real Kubernetes, other tests need the same workers meanwhile.
-    if (stage.bench.kubernetes === 'sandbox') await killWorkers();
-    await patch({ moveRate: '50Mi' });
-    await rests(8);
-    const { copies = {} } = told()?.partitions ?? {};
-    assert.equal(Object.values(copies).filter((each) => each >= 11).length, 5, JSON.stringify(copies));
-    assert.equal(told()?.rate, null);
-    await goesOn(t);
-  });
+  tell(
+    `${mib} MiB are spread over five brokers; in the sandbox all workers are killed meanwhile`,
+    async (t) => {
+      await patch({ moveRate: '10Ki' });
+      await cluster.until('they are on their way again', () => (told()?.partitions.moving ?? 0) > 0);
+      // On a real Kubernetes, other tests need the same workers meanwhile.
+      if (stage.bench.kubernetes === 'sandbox') await killWorkers();
+      await patch({ moveRate: '50Mi' });
+      await rests(8);
+      const { copies = {} } = told()?.partitions ?? {};
+      assert.equal(Object.values(copies).filter((each) => each >= 11).length, 5, JSON.stringify(copies));
+      assert.equal(told()?.rate, null);
+      await goesOn(t);
+    },
+  );
 
   tell('two brokers are emptied before they leave, and all messages are there', async (t) => {
     await patch({ members: 3 });

@@ -17,7 +17,7 @@ export const example: Example = {
     [
       'Give a member a page, and ask another for it:',
       `kubectl exec web-0 -- sh -c 'echo hello from web-0 > /usr/share/nginx/html/index.html'`,
-      'kubectl exec web-1 -- curl --silent http://web-0.web',
+      'kubectl exec web-1 -- curl --silent --retry 9 --retry-all-errors http://web-0.web',
     ],
     ['Scale it to five members:', 'kubectl scale app web --replicas=5'],
     [
