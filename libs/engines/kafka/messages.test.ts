@@ -1,5 +1,5 @@
-import { Readable } from 'node:stream';
 import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import * as kafka from '@platformatic/kafka';
 import { batchOf, inBatches, messagesIn, signed } from './messages.ts';
