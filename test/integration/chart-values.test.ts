@@ -149,6 +149,7 @@ describe('the values of the chart', () => {
         QUORATE_KUBE_BURST: '400',
         QUORATE_HTTP_PORT: '8080',
         QUORATE_CONCURRENCY: '20',
+        QUORATE_USAGE_MS: '900000',
       },
       // Pods of backups run what the worker runs.
       QUORATE_IMAGE: container?.image,
