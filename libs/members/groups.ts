@@ -1,7 +1,6 @@
-import { memberNumber } from './names.ts';
 import { seedNumbers } from './notes.ts';
 import type { Template } from './rules.ts';
-import { claimOf, podOf, type World, wantedNames } from './world.ts';
+import { claimOf, memberNumbers, podOf, type World } from './world.ts';
 
 /**
  * Members in groups, such as racks, or controllers and brokers. A member stays in the group that it was made for, and its pod and its
@@ -35,16 +34,13 @@ export interface Balance {
 
 /** Compares the members that are here, or have their data, with those that are wanted. Not for members without gaps. */
 export function balanceOf(world: World): Balance {
-  const { template, cluster } = world;
+  const { template } = world;
   const lacking: Group[] = [...(template.groups?.wanted ?? Array.from<Group>({ length: template.members }))];
-  const numbers = wantedNames(world).flatMap((name) => memberNumber(cluster.name, name) ?? []);
-  const surplus = numbers
-    .sort((a, b) => a - b)
-    .filter((number) => {
-      const place = lacking.indexOf(groupOf(world, number));
-      if (place >= 0) lacking.splice(place, 1);
-      return place < 0;
-    });
+  const surplus = memberNumbers(world).filter((number) => {
+    const place = lacking.indexOf(groupOf(world, number));
+    if (place >= 0) lacking.splice(place, 1);
+    return place < 0;
+  });
   return { lacking, surplus };
 }
 

@@ -132,6 +132,12 @@ export const wantedNames = (world: World): string[] =>
     ? wantedNumbers(world).map((number) => memberName(world.cluster.name, number))
     : [...new Set([...world.pods, ...world.claims.filter(isKept)].map(({ name }) => name))];
 
+/** Their numbers, in order. */
+export const memberNumbers = (world: World): number[] =>
+  wantedNames(world)
+    .flatMap((name) => memberNumber(world.cluster.name, name) ?? [])
+    .sort((a, b) => a - b);
+
 /** The highest member number ever given, as the headless service says; -1 where it says none. */
 export const lastNumberOfServices = ({ services }: Pick<World, 'services'>): number =>
   Math.max(-1, ...services.map(({ lastNumber = -1 }) => lastNumber));

@@ -1,10 +1,9 @@
 import { isBeforeChange } from '../facts/facts.ts';
-import { memberNumber } from '../names.ts';
 import { type Notes, seedNumbers } from '../notes.ts';
 import { servesIn } from '../serving.ts';
 import { mendServices } from '../standing.ts';
 import { createMember, recordNotes, recordNumber } from '../steps/plan.ts';
-import { highestNumber, podOf, type Situation, type World, wantedNames } from '../world.ts';
+import { highestNumber, memberNumbers, podOf, type Situation } from '../world.ts';
 import { correcting } from './order.ts';
 
 /**
@@ -16,11 +15,6 @@ import { correcting } from './order.ts';
  * How a member gets its vote and loses it is for the engine to say. The `start` of a member are the numbers of all that it is
  * to find, its own included.
  */
-
-const numbersOf = (world: World): number[] =>
-  wantedNames(world)
-    .flatMap((name) => memberNumber(world.cluster.name, name) ?? [])
-    .sort((a, b) => a - b);
 
 /** `foundersOf`: those of the seeds that vote. */
 export const formingWith = (foundersOf: (notes: Notes) => number[]): Situation => ({
@@ -54,7 +48,7 @@ export const forming: Situation = formingWith(seedNumbers);
 export const returning: Situation = {
   reason: 'Returning',
   decide(world) {
-    const numbers = numbersOf(world);
+    const numbers = memberNumbers(world);
     const missing = numbers.filter((number) => !podOf(world, number));
     if (missing.length === 0) return undefined;
     const why = 'its claim keeps its data, so it returns';
@@ -92,7 +86,7 @@ export const growing: Situation = {
   reason: 'Growing',
   decide(world) {
     const { members } = world.template;
-    const numbers = numbersOf(world);
+    const numbers = memberNumbers(world);
     if (numbers.length >= members) return undefined;
     const next = highestNumber(world) + 1;
     const why = `${numbers.length} members, ${members} wanted`;
