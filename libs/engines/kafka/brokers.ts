@@ -14,7 +14,7 @@ const pauseMs = 500;
 /** How long one answer may take, in milliseconds. */
 export const answerTimeoutMs = 30_000;
 
-export type Metadata = Kafka.metadataV12.MetadataResponse;
+type Metadata = Kafka.metadataV12.MetadataResponse;
 
 /** Finds the host of a broker. It throws where there is none at present. */
 type Where = (metadata: Metadata) => string | Promise<string>;
@@ -83,7 +83,6 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal 
   }
 
   return {
-    metadata: () => at(anyHost, readMetadata),
     atAny: <Value>(use: Use<Value>) => at(anyHost, use),
     atEach: <Value>(use: Use<Value>) =>
       patiently(({ brokers }) => Promise.all(brokers.map(({ host }) => once(host, use)))),

@@ -5,7 +5,6 @@ import type { Origin } from '../../../members/backup/origin.ts';
 import { deletePod, jobPod, sourceOf } from '../../../members/backup/pod.ts';
 import { type ClusterName, memberHost } from '../../../members/names.ts';
 import { ownerReference } from '../../../members/objects/owned.ts';
-
 import { servesIn } from '../../../members/serving.ts';
 import type { CreateObject } from '../../../members/steps/objects.ts';
 import { certificateFiles, clientFiles } from '../../../members/tls.ts';
