@@ -183,14 +183,12 @@ async function sendsOutside({ seen, name, pods, until, trusted }: Living): Promi
 }
 
 async function brokersAt(host: string, tls: TrustedName | undefined): Promise<string[]> {
-  const connection = new Connection('outside', {
+  const connection = await openConnection(host, externalPort, {
     ...{ connectTimeout: 5000, requestTimeout: 5000 },
     ...tlsOptions(tls && { ...tls, name: 'kafka.example' }),
     sasl,
   });
-  connection.on('error', () => undefined);
   try {
-    await connection.connect(host, externalPort);
     const { brokers } = await metadataV12.api.async(connection, [], false, false);
     return brokers.map((broker) => `${broker.host}:${broker.port}`);
   } finally {
