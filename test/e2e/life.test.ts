@@ -1,4 +1,4 @@
-import { describe } from 'node:test';
+import { after, describe } from 'node:test';
 import { appLife } from './lives/app.ts';
 import { cassandraLife } from './lives/cassandra.ts';
 import { etcdLife } from './lives/etcd.ts';
@@ -10,6 +10,7 @@ import { natsLife } from './lives/nats.ts';
 import { postgresLife } from './lives/postgres.ts';
 import { redisLife } from './lives/redis.ts';
 import { redisPrimaryLife } from './lives/redis-primary.ts';
+import { noteShown } from './lives/shown.ts';
 import { zookeeperLife } from './lives/zookeeper.ts';
 import { openStage } from './stage.ts';
 
@@ -32,13 +33,19 @@ const all = {
 const named = process.env['LIFE']?.split(',');
 const lives = Object.entries(all).filter(([, { engine }]) => named?.includes(engine) ?? true);
 
-/** Beside others, slow ones leave out some chapters, unless `CHAPTERS=all`. */
-const isWhole = lives.length === 1 || process.env['CHAPTERS'] === 'all';
+/** `CHAPTERS=all` is a full run: the README's table is made of what it shows. */
+const isFull = process.env['CHAPTERS'] === 'all';
+/** Else, slow ones leave out some chapters beside others. */
+const isWhole = isFull || lives.length === 1;
+const { kubernetes } = seen.stage.bench;
 
 /** More than these at a time, and two cores do not let members answer in time. */
-const atOnce = { sandbox: 5, real: 4 }[seen.stage.bench.kubernetes];
+const atOnce = { sandbox: 5, real: 4 }[kubernetes];
 
 describe('the life of a cluster', { concurrency: atOnce }, () => {
   for (const [name, life] of lives)
-    describe(`${name} (${life.engine})`, { concurrency: 1 }, () => tellLife(seen, name, life, isWhole));
+    describe(`${name} (${life.engine})`, { concurrency: 1 }, () => {
+      const chapters = tellLife(seen, name, life, isWhole);
+      if (isFull) after(() => noteShown(name, { engine: life.engine, kubernetes, chapters }));
+    });
 });

@@ -96,15 +96,15 @@ async function runInSandbox({ only }: Options): Promise<FileResult[]> {
   }
 }
 
-/** Compares the rights of the services with what they asked for in all the tests. */
-async function checkRights(kubectl: Kubectl, auditLog: string): Promise<FileResult> {
+/** Compares the rights of the services with what they asked for. `isWhole`: every test file has run. */
+async function checkRights(kubectl: Kubectl, auditLog: string, isWhole: boolean): Promise<FileResult> {
   title('rights');
   const startedMs = performance.now();
   const [granted, requests] = await Promise.all([
     readRights(kubectl, operatorNamespace),
     readAuditLog(auditLog, operatorNamespace),
   ]);
-  const failed = compareRights(granted, requests, dormantRights);
+  const failed = compareRights(granted, requests, dormantRights, isWhole);
   for (const finding of failed) console.log(styleText('red', `✖ a right ${finding}`));
   const passed = granted.length - failed.length;
   console.log(`${granted.length} rights, ${requests.length} requests`);
@@ -127,7 +127,7 @@ async function runOnReal(options: Options, kubeconfig: string): Promise<FileResu
     writeBench({ kubernetes: 'real', kubeconfig, operatorNamespace, image, nextImage });
     const files = globSync(['test/e2e/*.test.ts', 'test/e2e/real/*.test.ts']);
     const results = await runWanted(files, only, 'real');
-    if (auditLog !== undefined) results.push(await checkRights(kubectl, auditLog));
+    if (auditLog !== undefined) results.push(await checkRights(kubectl, auditLog, only.length === 0));
     for (const name of last.filter((each) => only.length === 0 || only.includes(each))) {
       const file = files.filter((each) => nameOf(each) === name);
       results.push(...(await timed(name, () => runFiles(file, 1, title, stop.signal))));

@@ -6,6 +6,7 @@ import { engineOf, engines } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { nameProblem } from '../../libs/members/names.ts';
 import { helm, objectsIn, render, workloadsOf } from '../chart.ts';
+import { readShown, type Shown, tableOf } from '../e2e/lives/shown.ts';
 
 /** What the documentation shows is what the chart takes; commands for a cluster are for the end-to-end tests. */
 const pages = ['README.md', ...globSync('docs/*.md').sort()].map((path) => ({
@@ -86,6 +87,17 @@ describe('documentation', () => {
       const kind = engineOf(name)?.resource.kind;
       assert.match(readFileSync(`docs/${name}.md`, 'utf8'), RegExp(`^kind: ${kind}$`, 'm'), name);
     }
+  });
+
+  test('the README has the table of what the lives have shown', () => {
+    const shown = readShown();
+    assert.ok(readFileSync('README.md', 'utf8').includes(`\n${tableOf(shown)}\n`), tableOf(shown));
+    const row = (chapters: Shown['chapters']) =>
+      tableOf([{ engine: 'etcd', kubernetes: 'real', chapters }]).split('\n')[2];
+    assert.equal(
+      row({ 'it is created': true, 'it grows': true, 'it is upgraded, one member after another': false }),
+      '| [etcd](docs/etcd.md) | ✓ | – | – | **failed** | – | – | – | Kubernetes |',
+    );
   });
 
   test('every link within the project leads somewhere', () => {

@@ -29,6 +29,8 @@ export const etcdLife: Life = {
     },
   },
   port: 2379,
-  connect: (endpoint, { timeoutMs }) => connectEtcd(endpoint, { timeoutMs }),
+  hasTls: 'alone',
+  connect: (endpoint, { timeoutMs, tls }) =>
+    connectEtcd(endpoint, { timeoutMs, tls: tls && { ...tls, certificate: '', key: '' } }),
   leader: 'leader',
 };

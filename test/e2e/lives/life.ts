@@ -11,6 +11,7 @@ import { containerOf } from '../watched.ts';
 import { type ConfigChange, takesConfig } from './config.ts';
 import { becomesAnother } from './copy.ts';
 import { type Living, living, podName, uidsOf } from './living.ts';
+import type { Shown } from './shown.ts';
 import { turnsToTls } from './tls.ts';
 import { isHadBack } from './undo.ts';
 import { hasUsers, type User } from './users.ts';
@@ -172,14 +173,19 @@ function isLeftOut(chapter: Chapter, life: Life, isAlone: boolean): boolean {
   }
 }
 
-/** Tells all chapters of one life in their order; after one that failed there is nothing to go on with. */
-export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean): void {
+/**
+ * Tells all chapters of one life in their order; after one that failed there is nothing to go on with.
+ * Answers whether each chapter has passed so far.
+ */
+export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean): Shown['chapters'] {
+  const passed: Shown['chapters'] = {};
   const cluster = living(seen, name, life, isAlone);
   const tell = storyteller();
   let clients: ReturnType<NonNullable<Life['beside']>> | undefined;
   after(() => clients?.stop());
   for (const [chapter, happens] of Object.entries(chapters)) {
     if (isLeftOut(chapter as Chapter, life, isAlone)) continue;
+    passed[chapter as Chapter] = false;
     tell(chapter, async (t) => {
       const begun = seen.watched.decisions(name).length;
       await happens(cluster);
@@ -191,6 +197,7 @@ export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean)
       await life.also?.[chapter as Chapter]?.(cluster, (step) =>
         doneTo(step, seen.watched.decisions(name).slice(begun)),
       );
+      passed[chapter as Chapter] = true;
     });
   }
   tell('it is deleted, with all that it has, where nothing is to be kept', async () => {
@@ -205,6 +212,7 @@ export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean)
       [pods, claims, services].every((left) => left(name).length === 0),
     );
   });
+  return passed;
 }
 
 /** Tests that are one story. Each may take twenty minutes: six members may get new pods, one after another, beside other lives. */

@@ -38,6 +38,13 @@ describe('rights compared with an audit log', () => {
     ]);
   });
 
+  test('a part of the tests tells what is missing, but not what is needless', () => {
+    const asked = request('delete', 'pods', { allowed: false, code: 403 });
+    assert.deepEqual(compareRights([right('get')], [asked], [], false), [
+      'is missing: worker may delete pods',
+    ]);
+  });
+
   test('the same verb of another account, resource or group is no use', () => {
     const others = [
       { ...request('get'), account: 'watcher' },

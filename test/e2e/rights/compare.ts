@@ -23,11 +23,13 @@ export interface DormantRight extends Right {
 /**
  * What is wrong with the rights of the services, each in one sentence: a request that was forbidden for the lack of
  * one, a right that no request used, or a dormant right that is not given. Pure.
+ * Only the requests of all tests can tell that a right is not needed: `isWhole` says whether these are.
  */
 export function compareRights(
   granted: readonly Right[],
   requests: readonly AuditedRequest[],
   dormant: readonly DormantRight[],
+  isWhole = true,
 ): string[] {
   const used = new Set(requests.filter(({ allowed }) => allowed).flatMap(rightsOf));
   const forbidden = new Set(requests.filter(({ allowed }) => !allowed).map(describe));
@@ -36,7 +38,7 @@ export function compareRights(
   const findings = [
     ...[...forbidden].map((right) => `is missing: ${right}`),
     ...[...given]
-      .filter((right) => !used.has(right) && !asleep.has(right))
+      .filter((right) => isWhole && !used.has(right) && !asleep.has(right))
       .map((right) => `was never used: ${right}`),
     ...[...asleep].filter((right) => !given.has(right)).map((right) => `is not given any more: ${right}`),
   ];
