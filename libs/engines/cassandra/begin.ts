@@ -52,8 +52,10 @@ if [ -z "$others" ]; then
   exit 1
 fi
 # Names that are not known yet are never looked up again, and it would go on alone. All others may be away, too.
-for second in $(seq 60); do
-  [ -z "$1" ] || getent hosts $1 >/dev/null || sleep 1
+trap 'exit 143' TERM
+while [ -n "$1" ] && [ "$SECONDS" -lt 60 ] && ! getent hosts $1 >/dev/null; do
+  echo "waiting until DNS knows $1" >&2
+  sleep 2
 done
 [ -z "$3" ] || [ -e joined ] || echo "$3" >replaces
 

@@ -31,9 +31,14 @@ export function living(seen: Seen, name: string, life: Life, isAlone = true, has
     return found;
   };
   const untilTrue = (what: string, condition: () => unknown) =>
-    until(what, condition, 500_000).catch((cause: unknown) => {
-      throw new Error(`${name}: ${what}: never\n${lookOf(watched, name)}`, { cause });
+    until(what, condition, 500_000).catch(async (cause: unknown) => {
+      const look = lookOf(watched, name);
+      const unready = pods().filter((each) => !isReady(each));
+      const logs = await Promise.all(unready.map(lastWords));
+      throw new Error([`${name}: ${what}: never`, look, ...logs].join('\n'), { cause });
     });
+  const lastWords = async (of: KubeObject) =>
+    `${podName(of)} says:\n${await stage.kubectl('logs', podName(of), '--tail=20').catch(String)}`;
 
   /** All pods are there and ready, its status says that all is well, and so did a pass that began after that. */
   const obstacleTo = (members: number): string | undefined => {
