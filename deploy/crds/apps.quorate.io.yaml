@@ -113,6 +113,144 @@ spec:
                   type: array
                   items:
                     type: string
+                save:
+                  description: A program of the image, with its arguments, that writes a backup of the member at the address
+                    $(MEMBER) to its standard output. It runs in the pod of the backup, and is no script.
+                  minItems: 1
+                  type: array
+                  items:
+                    type: string
+                load:
+                  description: A command that reads such a backup from its standard input, and puts it on the volume. It runs
+                    there before a restored member starts.
+                  minItems: 1
+                  type: array
+                  items:
+                    type: string
+                backup:
+                  type: object
+                  properties:
+                    to:
+                      type: object
+                      properties:
+                        s3:
+                          description: Amazon S3, or any store that speaks as it does.
+                          type: object
+                          properties:
+                            bucket:
+                              type: string
+                              minLength: 3
+                              description: The name of the bucket.
+                            prefix:
+                              description: A folder in it, below which everything is kept.
+                              type: string
+                            region:
+                              description: Its region; us-east-1 if absent.
+                              type: string
+                            endpoint:
+                              description: The store's address, where it is not Amazon's.
+                              type: string
+                              format: uri
+                            forcePathStyle:
+                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              type: boolean
+                            secret:
+                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              type: string
+                              minLength: 1
+                          required:
+                            - bucket
+                        azure:
+                          description: Azure Blob Storage.
+                          type: object
+                          properties:
+                            container:
+                              type: string
+                              minLength: 3
+                              description: The name of the container.
+                            prefix:
+                              description: A folder in it, below which everything is kept.
+                              type: string
+                            endpoint:
+                              description: The store's address, where it is not Azure's own.
+                              type: string
+                              format: uri
+                            secret:
+                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              type: string
+                              minLength: 1
+                          required:
+                            - container
+                        gcs:
+                          description: Google Cloud Storage.
+                          type: object
+                          properties:
+                            bucket:
+                              type: string
+                              minLength: 3
+                              description: The name of the bucket.
+                            prefix:
+                              description: A folder in it, below which everything is kept.
+                              type: string
+                            endpoint:
+                              description: The store's address, where it is not Google's own.
+                              type: string
+                              format: uri
+                            secret:
+                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              type: string
+                              minLength: 1
+                          required:
+                            - bucket
+                        claim:
+                          description: A PersistentVolumeClaim, for a first try without a store.
+                          type: object
+                          properties:
+                            name:
+                              type: string
+                              minLength: 1
+                              description: The name of a claim in the same namespace, which has to be there.
+                            prefix:
+                              description: A folder in it, below which everything is kept.
+                              type: string
+                          required:
+                            - name
+                      description: Where backups are kept.
+                    encryption:
+                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
+                        them.
+                      type: object
+                      properties:
+                        secret:
+                          type: string
+                          minLength: 1
+                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                      required:
+                        - secret
+                    schedule:
+                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
+                        only when somebody creates a Backup."
+                      type: string
+                    timeZone:
+                      default: UTC
+                      description: The time zone of the schedule.
+                      type: string
+                    keep:
+                      default: 7
+                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
+                        once a newer one is safe.
+                      x-kubernetes-int-or-string: true
+                    drill:
+                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
+                        only so is it known to be good."
+                      type: string
+                      enum:
+                        - daily
+                        - weekly
+                        - monthly
+                  required:
+                    - to
+                  description: Backups of this cluster.
                 pod:
                   type: object
                   properties:

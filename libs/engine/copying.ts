@@ -7,7 +7,14 @@ import type { Readable } from 'node:stream';
 export interface Copying {
   /** A program that it runs, of the database's own image: the pod that copies is brought it, see program.ts there. */
   program?: string;
-  /** What in a spec makes a cluster of one member. */
+  /** The same if the spec of the cluster names it, with variables for the container that copies. These hold no secret values. */
+  programOf?(spec: unknown): { name: string; variables: object[] } | undefined;
+  /**
+   * Each member has data of its own, under a number that stays. So a copy has one file for each, in their order. A cluster cannot begin
+   * anew beside what it had, as its new claims would have the names of the old ones.
+   */
+  isEachAlone?: true;
+  /** What in a spec makes the smallest cluster that can have all of a copy: mostly one of one member. */
   smallest: object;
   /**
    * Opens a copy of all that clients were promised when it began. `hosts` are members that serve: the engine takes one

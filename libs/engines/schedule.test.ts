@@ -9,16 +9,20 @@ import { simulatedNode } from '../members/simulate/node.ts';
 import { engines } from './index.ts';
 
 const backup = { schedule: '0 3 * * *', to: { claim: { name: 'backups' } } };
+const commands = { save: ['save'], load: ['load'] };
 const nowMs = Date.parse('2026-12-24T12:00:00Z');
 
 /** Without a pass at that time, nobody asks for the backup. */
 for (const engine of engines.filter(({ example }) => example)) {
   const { name, resource, example } = engine;
   const object = parse(readFileSync(`deploy/examples/${example?.file}`, 'utf8')) as KubeObject;
-  const spec = resource.spec.parse({ ...(object['spec'] as object), backup }) as { backup?: unknown };
-  const takesSchedule = spec.backup !== undefined;
+  const spec = resource.spec.parse({
+    ...(object['spec'] as object),
+    ...(name === 'app' && commands),
+    backup,
+  });
 
-  test(`${name} ${takesSchedule ? 'acts on its' : 'takes no'} backup schedule`, async () => {
+  test(`${name} acts on its backup schedule`, async () => {
     const { kube } = simulatedNode(name, anyProgram());
     const metadata = { ...object.metadata, namespace: 'default', uid: 'uid-of-the-resource' };
     const created = { ...object, metadata, spec };
@@ -27,6 +31,6 @@ for (const engine of engines.filter(({ example }) => example)) {
     const { signal } = new AbortController();
     const facts = await engine.observe({ key, kube, resource: created, signal });
     const { dueAtMs } = engine.plan(spec, facts, nowMs);
-    assert.equal(dueAtMs, takesSchedule ? Date.parse('2026-12-25T03:00:00Z') : undefined);
+    assert.equal(dueAtMs, Date.parse('2026-12-25T03:00:00Z'));
   });
 }

@@ -122,7 +122,7 @@ function mendBinding(world: World): Step[] {
   const state = binding?.ok && binding.value?.state;
   if (state !== 'missing' && state !== 'outdated') return [];
   // Clients come as members want them to, and while all of these are away nobody can tell.
-  if (pods.length === 0 && notes?.formed) return [];
+  if (pods.length === 0 && notes?.formed && template.members > 0) return [];
   if (state === 'outdated' && template.portBefore?.areReady === false) return [];
   const isForClients = template.password?.members !== 'only';
   const passwordVersion = (isForClients && password?.ok && password.value?.version) || null;

@@ -11,12 +11,16 @@ export const fetchedFolder = 'backup';
  * Fetches a member's share of a backup into the data folder that it is to begin with. Each file appears when it is whole and as it
  * was kept, so this may be ended and begun again at any time.
  */
-export async function fetchBackup(options: Reading & { job: FetchJob }): Promise<void> {
+export async function fetchBackup(
+  options: Reading & { job: FetchJob; isEachAlone?: true | undefined },
+): Promise<void> {
   const { job, store, cipher, signal } = options;
   const parts = await partsOf(options);
   const folder = join(job.dataFolder, fetchedFolder);
   await mkdir(folder, { recursive: true });
-  for (const { name, check } of shareOf(parts, job.share)) {
+  const { index } = job.share;
+  const own = options.isEachAlone ? parts.slice(index, index + 1) : shareOf(parts, job.share);
+  for (const { name, check } of own) {
     const path = join(folder, name);
     if (existsSync(path)) continue;
     const half = `${path}.half`;

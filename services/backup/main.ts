@@ -106,7 +106,7 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
     return { counts } satisfies z.infer<typeof dataRead>;
   }
   const job = jobAs<FetchJob>(fetchJob);
-  const { settle, hasBegun, beginAgain, file, log } = await copyingOf(job.engine);
+  const { settle, hasBegun, beginAgain, file, log, isEachAlone } = await copyingOf(job.engine);
   // A member that runs as another user comes to its files by their group (`fsGroup`).
   process.umask(0o002);
   if (command === 'settle') await settle?.(job.dataFolder);
@@ -114,7 +114,7 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
     const place = await placeOf(job);
     await sayNeeded(job, place.store, new Date(), signal);
     await beginAgain?.(job.dataFolder);
-    await fetchBackup({ ...place, job, file, signal });
+    await fetchBackup({ ...place, job, file, isEachAlone, signal });
     if (job.at) await fetchLog({ ...place, job, log, signal }, job.at);
   }
   return undefined;

@@ -48,6 +48,8 @@ export interface FollowerOptions {
   silenceMs?: number;
   /** As of `runWatcher`. */
   published?: (changed: KubeObject) => void;
+  /** As of `runWatcher`. */
+  seen?: (subject: string, resource?: KubeObject) => void;
 }
 
 export function createFollower(options: FollowerOptions): Follower {
@@ -61,10 +63,21 @@ export function createFollower(options: FollowerOptions): Follower {
   const addressOf = ({ metadata: { namespace = '', name } }: KubeObject): string =>
     [context.kube, kind.type.plural, namespace, name].join('/');
 
+  /** The subjects of the resources that `seen` was told of. */
+  const living = new Set<string>();
+
+  function see(subject: string, resource?: KubeObject): void {
+    if (!options.seen) return;
+    if (resource) living.add(subject);
+    else living.delete(subject);
+    options.seen(subject, resource);
+  }
+
   async function onChange(type: ChangeType, object: KubeObject, signal: AbortSignal): Promise<void> {
     const subject = await subjectOf(object, signal);
     if (type === 'deleted') buried.delete(addressOf(object));
     if (subject === undefined) return;
+    see(subject, type === 'deleted' ? undefined : object);
     await publish(subject, eventOf(object, type, context, new Date()), signal);
     // Of a deletion, Kubernetes does not say when it was.
     if (type !== 'deleted') options.published?.(object);
@@ -80,6 +93,8 @@ export function createFollower(options: FollowerOptions): Follower {
       const subject = await subjectOf(item, signal);
       if (subject !== undefined) listed.set(subject, item);
     }
+    for (const subject of living) if (!listed.has(subject)) see(subject);
+    for (const [subject, object] of listed) see(subject, object);
     const present = new Set(items.map(addressOf));
     for (const address of buried.keys()) if (!present.has(address)) buried.delete(address);
     const missing = missingEvents(listed, lastIn(last, namespace), kind.type);

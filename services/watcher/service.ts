@@ -6,6 +6,7 @@ import { natsAccess } from '../../libs/service/access.ts';
 import { digestKeyOf } from '../../libs/service/digest-key.ts';
 import { tellKubes } from '../../libs/service/metrics.ts';
 import type { Service } from '../../libs/service/run.ts';
+import { backupMetrics } from './backup-metrics.ts';
 import { changeLag, observedBus } from './metrics.ts';
 import type { watcherSettings } from './settings.ts';
 import { runWatcher, type WatchedEngine } from './watcher.ts';
@@ -25,6 +26,7 @@ export function watcherService(engines: WatchedEngine[]): Service<typeof watcher
     });
     const bus = observedBus(connected, metrics, health);
     const noteLag = changeLag(metrics);
+    const backups = backupMetrics(metrics);
     const digestKey = digestKeyOf(config);
     health.ready({ NATS: bus.connected, 'Kubernetes API': kubes.home.answers });
     try {
@@ -34,7 +36,8 @@ export function watcherService(engines: WatchedEngine[]): Service<typeof watcher
           runWatcher({
             ...{ kube, bus, engines, digestKey, tracing, log: kubeLog, signal: kubeSignal },
             published: (changed) => noteLag(kube.id, changed),
-          }),
+            seen: backups.see,
+          }).finally(() => backups.forget(kube.id)),
       });
     } finally {
       await bus.close();

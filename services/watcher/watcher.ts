@@ -39,6 +39,8 @@ export interface WatcherOptions {
   compareMs?: number;
   /** Told of each change that a watch told, when its event is stored; not of what a list showed to be missing. */
   published?: (changed: KubeObject) => void;
+  /** Told of each resource of an engine as it is now, by the subject of its events; without one, that is gone. */
+  seen?: (subject: string, resource?: KubeObject) => void;
 }
 
 /**
@@ -74,6 +76,7 @@ export async function runWatcher(options: WatcherOptions): Promise<void> {
         ...{ kube, kind, ...place, context, delivery, tracing, log, outage: outageOfOne() },
         ...(silenceMs === undefined ? {} : { silenceMs }),
         ...(published === undefined ? {} : { published }),
+        ...(options.seen && kind.engine !== undefined && { seen: options.seen }),
       }),
     ),
   );

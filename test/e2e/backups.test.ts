@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { notesAnnotation } from '../../libs/members/notes.ts';
 import { until } from '../wait.ts';
+import { metricsAfterFailedDrill } from './backup-metrics.ts';
 import { createCluster, specOf } from './cluster.ts';
 import { conditionOf, etcdCluster, openStage, statusOf } from './stage.ts';
 
@@ -68,6 +69,14 @@ describe('backups', () => {
         condition('RestoreProven')?.message ?? '',
       );
     await cluster.until('one that has less than it had is no proof', isRefuted, limitMs);
+    const metrics = await metricsAfterFailedDrill(stage, 'kept');
+    const [, provenAt = '', seconds] =
+      /complete: \S+, (\S+): .* within (\d+) s/.exec(condition('RestoreProven')?.message ?? '') ?? [];
+    assert.equal(metrics['drill_success_timestamp_seconds'], Date.parse(provenAt) / 1000);
+    assert.equal(metrics['drill_success_duration_seconds'], Number(seconds));
+    assert.equal(metrics['backup_failed'], 0);
+    const createdAt = seen.watched.resource('kept')?.metadata.creationTimestamp ?? '';
+    assert.ok(Number(metrics['backup_success_timestamp_seconds']) >= Date.parse(createdAt) / 1000);
     await cluster.finish();
   });
 

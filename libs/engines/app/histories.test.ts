@@ -5,6 +5,7 @@ import { resourceTypes } from '../../kube/object.ts';
 import { anyProgram } from '../../members/simulate/any-program.ts';
 import { type Likeness, simulatedNode } from '../../members/simulate/node.ts';
 import { type Stories, tellStories } from '../../members/testing/histories.ts';
+import { restoredFrom } from '../../members/testing/restored.ts';
 import { runsAsAsked } from '../../members/testing/stories.ts';
 import { engine } from './index.ts';
 import { type AppSpec, appSpec } from './resource.ts';
@@ -77,3 +78,12 @@ const stories: Stories<AppSpec> = {
 
 test('whatever happens, the members become what is asked for, one after another, and none leaves that may not', () =>
   tellStories(stories, 100));
+
+test('the same for one that begins with a backup, and has backups of its own', () => {
+  const { storageGrown: _, ...edits } = stories.edits;
+  const backup = { to: { claim: { name: 'backups' } } };
+  const more = { storage: { size: '1Gi' }, save: ['save'], load: ['load'], backup };
+  const spec = stories.spec.map((given) => appSpec.parse({ ...given, ...more }));
+  const begin = (given: AppSpec) => ({ ...stories.begin(given), annotations: restoredFrom });
+  return tellStories({ ...stories, spec, edits, begin }, 30);
+});

@@ -4,6 +4,7 @@ import type { Facts } from '../../members/facts/facts.ts';
 import { aheadOf, type FamiliarLikeness } from '../../members/simulate/ahead.ts';
 import { sharedSteps } from '../../members/steps/table.ts';
 import { observeApp } from './ask.ts';
+import { copying } from './copying.ts';
 import { example } from './example.ts';
 import { planner } from './planner.ts';
 import type { AppSpec } from './resource.ts';
@@ -22,7 +23,7 @@ const anything: FamiliarLikeness<AppSaid> = {
 
 /** Any ordered set of pods. To learn how it is operated, read runbook.ts. */
 export const engine: Engine<AppSpec, Facts<AppSaid>> = {
-  ...{ ...planner, example },
+  ...{ ...planner, copying, example },
   owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
   observe: observeApp,
   commandFields: ['role', 'leave'],

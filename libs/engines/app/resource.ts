@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { paused, preset, storage } from '../../members/spec.ts';
@@ -13,7 +14,9 @@ const question = z.array(z.string()).min(1);
 
 const port = z.number().int().min(1).max(65535);
 
-export const appSpec = z.object({
+const command = z.array(z.string()).min(1);
+
+const fields = z.object({
   members: z
     .number()
     .int()
@@ -50,9 +53,28 @@ export const appSpec = z.object({
     .describe(
       'A command that says whether the member may stop or restart now: 0 is yes, any other exit code is no, and its last line says why.',
     ),
+  save: command
+    .optional()
+    .describe(
+      'A program of the image, with its arguments, that writes a backup of the member at the address $(MEMBER) to its standard output. It runs in the pod of the backup, and is no script.',
+    ),
+  load: command
+    .optional()
+    .describe(
+      'A command that reads such a backup from its standard input, and puts it on the volume. It runs there before a restored member starts.',
+    ),
+  backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
   paused,
+});
+
+export const appSpec = fields.superRefine((spec, context) => {
+  const missing = (['save', 'load', 'storage'] as const).filter((field) => spec[field] === undefined);
+  if (!spec.backup || missing.length === 0) return;
+  const named = missing.map((field) => `spec.${field}`).join(' and ');
+  const message = `needs ${named}: a backup is written by spec.save, and spec.load puts it on a volume`;
+  context.addIssue({ code: 'custom', path: ['backup'], message });
 });
 
 export type AppSpec = z.infer<typeof appSpec>;

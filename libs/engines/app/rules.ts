@@ -1,6 +1,7 @@
 import type { Rules, Template } from '../../members/rules.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { type AppSpec, appResource, mostMembers } from './resource.ts';
+import { restoreCommand } from './restore.ts';
 import type { AppSaid } from './said.ts';
 
 /** What has to be known of an ordered set of pods: nothing but what its spec says. */
@@ -11,10 +12,10 @@ export const appRules: Rules<AppSpec, AppSaid> = {
   mostMembers,
   isGapless: true,
   role: ({ role }) => (role?.ok && role.value.exitCode === 0 && role.value.words) || undefined,
-  template: ({ members, image, command, ports, storage, ready, pod = {}, paused }): Template => ({
+  template: ({ members, image, command, ports, storage, ready, backup, pod = {}, paused }): Template => ({
     ...{ members, version: image },
     imageOf: () => image,
-    ...{ paused, ports, pod },
+    ...{ paused, ports, pod, backup },
     // What it speaks is for the application to know.
     scheme: 'tcp',
     ...(storage && claimFor(storage)),
@@ -26,9 +27,13 @@ export const appRules: Rules<AppSpec, AppSaid> = {
     },
     paths: { ...ownPaths, version: 'spec.image' },
   }),
-  process: ({ spec: { command, ready, storage } }) => ({
-    ...(command && { command }),
-    ...(ready && { readinessProbe: ready }),
-    dataFolder: storage?.path ?? '/data',
-  }),
+  process({ spec: { command, ready, storage, load }, number }) {
+    const dataFolder = storage?.path ?? '/data';
+    return {
+      ...(command && { command }),
+      ...(ready && { readinessProbe: ready }),
+      dataFolder,
+      restore: restoreCommand(dataFolder, number, load),
+    };
+  },
 };

@@ -1,6 +1,12 @@
 import type { Facts } from '../../members/facts/facts.ts';
 import { planBy } from '../../members/plan.ts';
-import { badName, dataFound, paused, predecessorLeft } from '../../members/situations/birth.ts';
+import {
+  badName,
+  dataFound,
+  originDamaged,
+  paused,
+  predecessorLeft,
+} from '../../members/situations/birth.ts';
 import { correcting, renewing, starting, stopping, waiting, well } from '../../members/situations/order.ts';
 import {
   claimMissing,
@@ -12,6 +18,7 @@ import { standing } from '../../members/standing.ts';
 import { owned, type Situation } from '../../members/world.ts';
 import { askedFirst, notAsked, staying, takenAway, type World } from './leaving.ts';
 import type { AppSpec } from './resource.ts';
+import { claimsInTheWay, noting } from './restore.ts';
 import { appRules } from './rules.ts';
 import type { AppSaid } from './said.ts';
 
@@ -29,8 +36,10 @@ const wellForNow: Situation<World> = {
 const planAs = (ordered: (situations: Situation<World>[]) => Situation<World>[]) =>
   planBy<AppSpec, AppSaid>({
     rules: appRules,
+    // A changed image is no decision of its own here, whatever the notes say.
+    see: (world) => ({ ...world, template: { ...world.template, version: world.wantedVersion } }),
     runbook: [
-      ...[paused, badName, predecessorLeft, dataFound],
+      ...[paused, badName, predecessorLeft, claimsInTheWay, dataFound, originDamaged, noting],
       ...standing([imageCorrected, specCorrected, claimMissing, podFinished]),
       ...standing(ordered([starting, stopping, correcting, waiting, renewing, wellForNow])),
     ],

@@ -12,12 +12,18 @@ const refusalOf = (config: object, pod = {}, version = '3.4.23') =>
     .safeParse({ size: 3, version, config, pod })
     .error?.issues.map(({ path, message }) => `${path.join('.')} ${message}`);
 
-test('members find their settings as variables, and those without settings are as they were', () => {
+test('members find their settings as variables, and compact after a day unless the spec says otherwise', () => {
   const variablesOf = (spec: EtcdSpec) => {
     const { containers } = podFor(spec, 1)['spec'] as { containers: { env: object[] }[] };
     return containers[0]?.env.filter((each) => !/ETCDCTL|FIRST_START/.test(JSON.stringify(each)));
   };
-  assert.deepEqual(variablesOf(specWith({})), []);
+  const name = 'ETCD_AUTO_COMPACTION_RETENTION';
+  assert.deepEqual(variablesOf(specWith({})), [{ name, value: '24' }]);
+  for (const given of [
+    { name, value: '0' },
+    { name: 'ETCD_AUTO_COMPACTION_MODE', value: 'revision' },
+  ])
+    assert.deepEqual(variablesOf(specWith({ pod: { etcdEnv: [given] } })), [given]);
   const config = { 'quota-backend-bytes': 8589934592, 'auto-compaction-retention': '12h' };
   assert.deepEqual(variablesOf(specWith({ config })), [
     { name: 'ETCD_AUTO_COMPACTION_RETENTION', value: '12h' },

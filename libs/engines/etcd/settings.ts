@@ -96,8 +96,19 @@ export function conflicts({ config = {}, version, pod = {} }: Pick<EtcdSpec, 'co
   return found;
 }
 
+/**
+ * Old revisions go after a day, unless the spec says anything of compaction: a database that keeps them all gets full. As a number of
+ * hours, which every version reads.
+ */
+function defaultsFor({ config = {}, pod = {} }: Pick<EtcdSpec, 'config' | 'pod'>): Settings {
+  const variables = [...(pod.env ?? []), ...(pod.etcdEnv ?? [])].map(({ name }) => name);
+  const given = [...Object.keys(config).map(variableOf), ...variables];
+  const isGiven = given.some((name) => name.startsWith(variableOf('auto-compaction-')));
+  return isGiven ? {} : { 'auto-compaction-retention': 24 };
+}
+
 /** As variables: of a value that it cannot read in a flag, etcd says nothing in its last words but how it is called. */
-export const settingVariables = (settings: Settings = {}): { name: string; value: string }[] =>
-  Object.entries(settings)
+export const settingVariables = (spec: Pick<EtcdSpec, 'config' | 'pod'>): { name: string; value: string }[] =>
+  Object.entries({ ...defaultsFor(spec), ...spec.config })
     .map(([name, value]) => ({ name: variableOf(name), value: String(value) }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));

@@ -70,7 +70,7 @@ export function process(member: NewMember<EtcdSpec, Start>): MemberProcess {
     variables: [
       // etcdctl before 3.4 speaks an older protocol unless it is told.
       { name: 'ETCDCTL_API', value: '3' },
-      ...settingVariables(spec.config),
+      ...settingVariables(spec),
       ...(clients ? etcdctlVariables(clients.own) : []),
     ],
     restore: restoreCommand(member, isTls),

@@ -1,5 +1,5 @@
 import type { Engine, ObserveContext } from '../../engine/contract.ts';
-import { jobPodsOf } from '../../members/backup/observe.ts';
+import { observeLoaders } from '../../members/backup/observe.ts';
 import { engineFor } from '../../members/engine.ts';
 import { answer } from '../../members/observe.ts';
 import { aheadOf } from '../../members/simulate/ahead.ts';
@@ -12,7 +12,6 @@ import { planner } from './planner.ts';
 import { type KafkaSpec, kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import type { KafkaFacts } from './said.ts';
-import { loaderKey } from './situations/loading.ts';
 import { kafkaSteps } from './steps.ts';
 
 /** How long a broker may take to tell of topics, in milliseconds. */
@@ -24,13 +23,11 @@ async function observeMore(
   context: ObserveContext,
   connect: Connect,
 ): Promise<Pick<KafkaFacts, 'topics' | 'access' | 'loaders'>> {
-  const { resource, signal, key } = context;
+  const { resource, signal } = context;
   const { topics = [], users } = kafkaSpec.safeParse(resource?.['spec']).data ?? {};
-  const loaders = facts.resource?.origin && {
-    loaders: await answer(() => jobPodsOf({ ...context, key: loaderKey(key) })),
-  };
+  const loaders = await observeLoaders(facts, context);
   const { place } = (facts.pods.ok && overviewOf(facts, facts.pods.value)) || {};
-  if (!place) return { ...loaders };
+  if (!place) return loaders;
   const broker = connect(
     (place.broker ?? place).ip,
     AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]),

@@ -11,6 +11,7 @@ import {
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
 import { configTaken } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
+import { loaderLeft, loadingInto } from '../../members/situations/loading.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { waiting } from '../../members/situations/order.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
@@ -29,11 +30,10 @@ import { type Least, withStanding } from '../../members/standing.ts';
 import { type Health, statusOf } from '../../members/status.ts';
 import { toldWhoVotes } from '../../members/told-voters.ts';
 import type { Situation } from '../../members/world.ts';
-import { foundersOf, isReadable, overviewOf, type World } from './overview.ts';
+import { brokersIn, foundersOf, isReadable, overviewOf, type World } from './overview.ts';
 import { groups, type KafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import type { KafkaSaid } from './said.ts';
-import { loaderLeft, loading } from './situations/loading.ts';
 import { correcting, majorityLost, partitionsLost, returning } from './situations/losses.ts';
 import {
   brokersGone,
@@ -113,7 +113,7 @@ const runbook: Situation<World>[] = [
     claimMissing,
     podFinished,
     loaderLeft,
-    loading,
+    loadingInto(brokersIn),
     formingWith(foundersOf),
   ],
   ...standing([

@@ -1,5 +1,4 @@
 import type { Answer } from '../../engine/contract.ts';
-import type { BackupPodFact } from '../../members/backup/facts.ts';
 import type { Facts } from '../../members/facts/facts.ts';
 import type { TopicsFact } from './topics.ts';
 import type { UsersSaid } from './users.ts';
@@ -13,8 +12,6 @@ export interface KafkaFacts extends Facts<KafkaSaid> {
   topics?: Answer<TopicsFact>;
   /** Where the spec has users. */
   access?: Answer<UsersSaid>;
-  /** The pods that bring a backup into it, where it begins with one. */
-  loaders?: Answer<BackupPodFact[]>;
 }
 
 export interface MemberFact {

@@ -1,6 +1,8 @@
 import type { ActContext, Answer, StepOutcome } from '../../engine/contract.ts';
+import { observeLoaders } from '../../members/backup/observe.ts';
 import { engineFor, type Reach } from '../../members/engine.ts';
 import { answer } from '../../members/observe.ts';
+import { copying } from './copying.ts';
 import { example } from './example.ts';
 import { natsLikeness } from './likeness.ts';
 import { connectMember, type Member } from './member.ts';
@@ -11,6 +13,7 @@ import { voicelessIn } from './voice.ts';
 export const reach: Reach<Said, Member> = {
   connect: connectMember,
   likeness: natsLikeness,
+  observeMore: observeLoaders,
   steps: (connect) => ({
     async removePeer({ ip, id }: { ip: string; id: string }, { signal }: ActContext): Promise<StepOutcome> {
       await connect(ip, signal).removePeer(id);
@@ -42,4 +45,4 @@ export const reach: Reach<Said, Member> = {
   }),
 };
 
-export const engine = { ...engineFor(planner, natsRules, reach), example };
+export const engine = { ...engineFor(planner, natsRules, reach), copying, example };

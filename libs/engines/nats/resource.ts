@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { paused, preset, storage } from '../../members/spec.ts';
@@ -17,6 +18,7 @@ export const natsSpec = z.object({
     .default(3)
     .describe('How many servers there are. Three can lose one of them, five can lose two.'),
   storage: storage.default({ size: '10Gi' }).describe('The volume of each member, for its streams.'),
+  backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
   paused,

@@ -49,8 +49,9 @@ export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
   resource: natsResource,
   firstNumber: 1,
   mostMembers: 5,
-  template: ({ version, members, storage, pod = {}, paused }) => ({
-    ...{ version, members, pod, paused, ports },
+  isLoaded: true,
+  template: ({ version, members, storage, backup, pod = {}, paused }) => ({
+    ...{ version, members, backup, pod, paused, ports },
     // The image without Alpine has no shell.
     imageOf: (tag) => `docker.io/library/nats:${tag}-alpine`,
     ...claimFor(storage),

@@ -1,9 +1,18 @@
 import type { Answer } from '../../engine/contract.ts';
 import { memberNumber } from '../../members/names.ts';
 import { planBy } from '../../members/plan.ts';
-import { badName, dataFound, notBegun, paused, predecessorLeft } from '../../members/situations/birth.ts';
+import {
+  badName,
+  dataFound,
+  notBegun,
+  originDamaged,
+  paused,
+  predecessorLeft,
+} from '../../members/situations/birth.ts';
+import { loaderLeft, loadingInto } from '../../members/situations/loading.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { renewing, waiting, well } from '../../members/situations/order.ts';
+import { replacing } from '../../members/situations/replacing.ts';
 import {
   claimMissing,
   imageCorrected,
@@ -19,8 +28,15 @@ import {
   versionProven,
 } from '../../members/situations/voting.ts';
 import { standing } from '../../members/standing.ts';
+import { statusOf } from '../../members/status.ts';
 import { deleteClaim, deletePod } from '../../members/steps/plan.ts';
-import { byName, claimOf, type Situation as SituationIn, type World } from '../../members/world.ts';
+import {
+  byName,
+  claimOf,
+  memberNumbers,
+  type Situation as SituationIn,
+  type World,
+} from '../../members/world.ts';
 import type { NatsSpec } from './resource.ts';
 import { natsRules, type Said } from './rules.ts';
 import { voiceless } from './voice.ts';
@@ -104,12 +120,38 @@ const leaving: Situation = {
   },
 };
 
+/**
+ * A server of 2.10 that has got a snapshot finds itself unwell until its next start ("monitor goroutine not running"). No client is
+ * there yet, so all of them may start at once.
+ */
+const startingAfterLoad: Situation = {
+  reason: 'StartingAfterLoad',
+  decide({ notes, pods, facts: { loaders, members } }) {
+    const [loader] = loaders?.ok && !notes?.formed ? loaders.value : [];
+    const unwell = pods.filter(({ name, deleting }) => {
+      const said = members[name];
+      return (
+        !deleting && said?.ok && !said.value.isCurrent && said.value.startedAtMs < (loader?.endedAtMs ?? 0)
+      );
+    });
+    if (unwell.length === 0) return undefined;
+    const why = 'it is not well since it got the backup; only another start helps';
+    const steps = unwell.map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`));
+    return { message: `${unwell[0]?.name}: ${why}`, steps, requeueAfterMs: 500 };
+  },
+};
+
 export const plan = planBy<NatsSpec, Answer<Said>>({
   rules: natsRules,
   runbook: [
-    ...[paused, badName, predecessorLeft, dataFound, notesDamaged, notesLost, notesOutdated(), notBegun],
-    ...[versionCorrected, imageCorrected, specCorrected, claimMissing, podFinished, voiceless, forming],
+    ...[paused, badName, predecessorLeft, dataFound, replacing],
+    ...[notesDamaged, notesLost, notesOutdated(), originDamaged, notBegun],
+    ...[versionCorrected, imageCorrected, specCorrected, claimMissing, podFinished, voiceless],
+    ...[loaderLeft, startingAfterLoad, loadingInto(memberNumbers), forming],
     ...standing([returning, majorityLost, correctingDown, waiting, versionProven]),
     ...standing([voterGone, growing, leaving, renewing, well]),
   ],
+  // Members serve while the backup is brought in, and no service leads to them.
+  status: (world, reason, decided) =>
+    statusOf(world, reason, decided, world.notes?.formed ? {} : { serves: false }),
 });

@@ -57,6 +57,8 @@ export interface ClusterFact {
 export interface BroughtProgram {
   name: string;
   image: string;
+  /** See `programOf` of `Copying`. */
+  variables?: object[];
 }
 
 export interface BackupPodFact {

@@ -9,7 +9,13 @@ export const lastAnnotations = {
   drill: 'quorate.io/last-drill',
 };
 
-const end = z.object({ name: z.string(), at: z.string(), message: z.string() });
+const end = z.object({
+  name: z.string(),
+  at: z.string(),
+  message: z.string(),
+  /** Of a drill that has succeeded: how long it took until the restored cluster served. */
+  servedSeconds: z.number().optional(),
+});
 
 const outcome = end.extend({
   isComplete: z.boolean(),

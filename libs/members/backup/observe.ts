@@ -9,6 +9,7 @@ import {
   resourceTypes,
 } from '../../kube/object.ts';
 import { version } from '../../service/version.ts';
+import type { Facts } from '../facts/facts.ts';
 import { timeOf } from '../facts/objects.ts';
 import { addressOf } from '../names.ts';
 import { notesAnnotation, parseNotes } from '../notes.ts';
@@ -16,9 +17,10 @@ import { madeForAnnotation } from '../objects/made-with.ts';
 import { answer } from '../observe.ts';
 import { restoreNotesOf } from '../restore/notes.ts';
 import { type RestoreSpec, restoreType } from '../restore/resource.ts';
+import { loaderKey } from '../situations/loading.ts';
 import { parseMemberTls, tlsAnnotation } from '../tls.ts';
 import { logPodName } from './continuous.ts';
-import type { BackupFacts, BackupPodFact, BroughtProgram, ClusterFact, LogFact } from './facts.ts';
+import type { BackupFacts, BackupPodFact, ClusterFact, LogFact } from './facts.ts';
 import {
   dataRead,
   failed,
@@ -98,6 +100,15 @@ export async function jobPodsOf({ key, kube, signal }: ObserveContext): Promise<
   return items.map(podFact).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
+/** The pods that bring a backup into this cluster, if it begins with one. */
+export const observeLoaders = async (
+  { resource }: Pick<Facts, 'resource'>,
+  context: ObserveContext,
+): Promise<Pick<Facts, 'loaders'>> =>
+  resource?.origin
+    ? { loaders: await answer(() => jobPodsOf({ ...context, key: loaderKey(context.key) })) }
+    : {};
+
 /** Asks the pod that keeps a log how it is. */
 export type AskLog = (ip: string, signal: AbortSignal) => Promise<LogProgress | null>;
 
@@ -147,12 +158,14 @@ export async function clusterFact(
     .filter((pod) => tlsOf(pod)?.secret === tls?.secret)
     .map(({ metadata }) => `${metadata.name}.${name}.${namespace}.svc`);
   const place = backupPlace.safeParse(backup).data ?? null;
+  const program =
+    copying?.program === undefined ? copying?.programOf?.(cluster['spec']) : { name: copying.program };
   return {
     ...{ engine, kind: resource.kind, name, uid: cluster.metadata.uid ?? '', place, hosts: hosts.sort() },
     ...(tls && { tls }),
     ...(paused && { isPaused: true }),
     ...pullSecretsOf(ready),
-    ...(copying?.program !== undefined && ready[0] && { program: broughtFrom(ready[0], copying.program) }),
+    ...(program && ready[0] && { program: { ...program, image: imageOf(ready[0]) } }),
   };
 }
 
@@ -162,10 +175,8 @@ export function pullSecretsOf(pods: readonly KubeObject[]): { imagePullSecrets?:
   return imagePullSecrets ? { imagePullSecrets } : {};
 }
 
-const broughtFrom = ({ spec }: KubeObject, name: string): BroughtProgram => ({
-  name,
-  image: (spec as { containers: { image: string }[] }).containers[0]?.image ?? '',
-});
+const imageOf = ({ spec }: KubeObject): string =>
+  (spec as { containers: { image: string }[] }).containers[0]?.image ?? '';
 
 interface PodStatus {
   phase?: string;

@@ -44,6 +44,7 @@ export function jobPod(asked: JobPod): KubeObject {
   const { metadata, image, command, job, place, clusterName, program, imagePullSecrets } = asked;
   const folder = { name: 'program', mountPath: folders.program };
   const container = jobContainer({ name: 'backup', image, command, job, place });
+  const env = [...container.env, ...(program?.variables ?? [])];
   const mounts = [...container.volumeMounts, ...(program ? [folder] : [])];
   return {
     apiVersion: 'v1',
@@ -62,7 +63,7 @@ export function jobPod(asked: JobPod): KubeObject {
       },
       ...(imagePullSecrets && { imagePullSecrets }),
       ...(program && { initContainers: [bringing(program, folder, container)] }),
-      containers: [{ ...container, ...(command === 'log' && { readinessProbe }), volumeMounts: mounts }],
+      containers: [{ ...container, ...(command === 'log' && { readinessProbe }), env, volumeMounts: mounts }],
       volumes: [
         ...(program ? [{ name: folder.name, emptyDir: {} }] : []),
         ...jobVolumes(place, clusterName),
@@ -85,10 +86,17 @@ const bringing = (
   command: ['sh', '-c', bring, 'bring', name, folder.mountPath],
 });
 
+/** Scripts are passed over: our image has nothing that runs them. Who finds no program there says so. */
 const bring = `set -eu
-program=$(command -v "$1")
-cp -L "$program" "$2"
-ldd "$program" | grep -o '/[^ ]*' | while read -r library; do cp -L "$library" "$2"; done`;
+IFS=:
+for folder in '' $PATH; do
+  program=$folder/$1
+  if [ ! -f "$program" ] || [ "$(head -c 2 "$program")" = '#!' ]; then continue; fi
+  cp -L "$program" "$2"
+  { ldd "$program" || for loader in /lib*/ld-*.so*; do "$loader" --list "$program" || :; done; } |
+    grep -o '/[^ ]*' | while read -r library; do cp -L "$library" "$2"; done
+  break
+done`;
 
 export const sourceOf = ({ to, folder, isEncrypted, fileOf, at }: BackupSource): BackupSource => ({
   ...{ to, folder, isEncrypted },

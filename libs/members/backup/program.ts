@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { finished, type Readable } from 'node:stream';
+import { QuorateError } from '../../errors/catalogue.ts';
 import { folders } from './job.ts';
 
 /** What a program is told here is in no list of processes. */
@@ -25,11 +26,14 @@ export async function* outputOf(
   input?: Readable,
 ): AsyncGenerator<Buffer> {
   const folder = folders.program;
+  const path = join(folder, basename(program));
+  if (!existsSync(path))
+    throw new QuorateError('CONFIG_INVALID', `the image of the members has no ${program}, or it is a script`);
+  // One that is linked statically has none.
   const loader = readdirSync(folder).find((name) => /^ld-.*\.so/.test(name));
-  if (loader === undefined) throw new Error(`there is no ${program} in ${folder}`);
-  const own = ['--library-path', folder, join(folder, program)];
+  const own = loader ? ['--library-path', folder, path] : [];
   await writeFile(settingsFile, settings, { mode: 0o600 });
-  const running = spawn(join(folder, loader), [...own, ...args], { signal });
+  const running = spawn(loader ? join(folder, loader) : path, [...own, ...args], { signal });
   // One that ends before it has read all says why by itself.
   running.stdin.on('error', () => undefined);
   // It must not take a part of its input for all of it.

@@ -139,3 +139,16 @@ test('a schedule that cannot be read, or never comes, is refused', () => {
   for (const wrong of ['', 'daily', '61 * * * *', '0 0 31 2 *']) assert.ok(!schemaSays(wrong), wrong);
   assert.ok(!schemaSays('@daily', 'Mars/Base'));
 });
+
+test('a weekly drill is asked for a week after the last, and no sooner', () => {
+  const drilled = (now: string): World => {
+    const given = world(now, { backedUpAtMs: at(now) });
+    const last = { name: 'b', at: '2026-12-11T12:00:00Z', isComplete: true, message: '' };
+    const backup = clusterBackup.parse({ drill: 'weekly', to: { claim: { name: 'b' } } });
+    const resource = { ...given.resource, lastBackup: last, lastDrill: last };
+    return { ...given, resource, template: { ...given.template, backup } };
+  };
+  assert.deepEqual(asked(drilled('18T11:59:59')), []);
+  assert.equal(nextBackupMs(drilled('18T11:59:59')), at('18T12:00:00'));
+  assert.deepEqual(asked(drilled('18T12:00:00'))[0], ['createRequest', 'orders-drill-20261218-120000']);
+});

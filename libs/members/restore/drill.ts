@@ -27,10 +27,16 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
   const { resource, source, target, pods } = facts;
   if (!resource || !source.ok || !target.ok || !pods.ok) return undefined;
   const found = target.value?.isOurs ? target.value : undefined;
-  const end = (isComplete: boolean, message: string, isTold = true): Plan => {
+  const end = (isComplete: boolean, message: string, isTold = true, servedSeconds?: number): Plan => {
     const { name, uid } = resource;
     const at = `${new Date(nowMs).toISOString().slice(0, 19)}Z`;
-    const last: Outcome = { name, at, isComplete, message };
+    const last: Outcome = {
+      name,
+      at,
+      isComplete,
+      message,
+      ...(servedSeconds !== undefined && { servedSeconds }),
+    };
     const { kind = '', of = null } = 'kind' in source.value ? source.value : {};
     const forget: DeleteRequest = { name, uid };
     const steps: Step[] = [
@@ -55,7 +61,12 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
     if (lost) return end(false, lost);
     const seconds = Math.round((reader.createdAtMs - found.createdAtMs) / 1000);
     const all = textOf(reader.counts);
-    return end(true, `the backup was restored, served within ${seconds} s, and was read${all && `: ${all}`}`);
+    return end(
+      true,
+      `the backup was restored, served within ${seconds} s, and was read${all && `: ${all}`}`,
+      true,
+      seconds,
+    );
   }
   const trouble = reader?.failed?.message ?? reader?.trouble ?? 'no member is ready';
   if (isLate || reader?.failed?.retryable === false)

@@ -115,8 +115,16 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const { preset: _preset, ...values } = (cluster?.['spec'] ?? {}) as { preset?: string };
     const clusterSpec = cluster?.['spec'] ? values : null;
     const of = cluster ? { name: cluster.metadata.name, uid: cluster.metadata.uid ?? '' } : null;
-    const smallest = copyingOf(kind)?.smallest ?? {};
-    return { origin, apiVersion: apiVersionOf(type), kind, clusterSpec, smallest, of };
+    const { smallest = {}, isEachAlone } = copyingOf(kind) ?? {};
+    return {
+      origin,
+      apiVersion: apiVersionOf(type),
+      kind,
+      clusterSpec,
+      smallest,
+      of,
+      ...(isEachAlone && { isEachAlone }),
+    };
   }
 
   async function targetOf(

@@ -48,8 +48,9 @@ export interface FoundSource {
   kind: string;
   /** The spec of the cluster that it is of, if that is still there. */
   clusterSpec: object | null;
-  /** What in a spec makes a cluster of one member. */
+  /** See `Copying`. */
   smallest: object;
+  isEachAlone?: true;
   /** The cluster that it is of, if that is still there. */
   of: { name: string; uid: string } | null;
   /** It is of this member alone, as the others were lost. */

@@ -21,7 +21,7 @@ export interface ReplaceData {
 export function replaced(
   spec: RestoreSpec,
   facts: Asked,
-  { origin, kind, of, member }: FoundSource,
+  { origin, kind, of, member, isEachAlone }: FoundSource,
   { uid, resourceVersion, mayEnd, serves, size, laterBackup, imagePullSecrets }: Target,
   nowMs: number,
   asking: Asking,
@@ -34,6 +34,11 @@ export function replaced(
       'choose another name in spec.cluster.name; or, to replace what it has, set spec.cluster.replace';
     const message = `there is a cluster ${name} already, which stays as it is: ${other}`;
     return over(facts, 'ClusterExists', message);
+  }
+  if (isEachAlone) {
+    const evidence = `${name} is as it was: its members keep the names of their claims, so these cannot be put aside`;
+    const action = `Restore under another name; or delete ${name} and its claims, and leave out spec.cluster.replace`;
+    return over(facts, 'NotInPlace', `${evidence}. ${action}`);
   }
   if (laterBackup !== undefined) {
     const other = `a later restore has given ${name} the backup in ${laterBackup}`;

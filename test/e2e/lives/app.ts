@@ -15,7 +15,12 @@ export const appLife: Life = {
     command: [
       ...['redis-server', '--port', '8080', '--bind', '0.0.0.0', '--protected-mode', 'no'],
       ...['--dir', '/data', '--appendonly', 'yes', '--appendfsync', 'always'],
+      // Else what redis-cli writes ends in a mark, which is no part of the data.
+      ...['--repl-diskless-sync', 'no'],
     ],
+    save: ['redis-cli', '-h', '$(MEMBER)', '-p', '8080', '--rdb', '-'],
+    // Redis takes a file of this name for its log, which may begin with a snapshot.
+    load: ['sh', '-c', 'cat >appendonly.aof'],
     ports: { client: 8080 },
     storage: { size: '1Gi' },
     pod: { env: canaryEnvironment },
@@ -23,6 +28,7 @@ export const appLife: Life = {
   },
   members: 3,
   growth: { spec: { members: 4 }, members: 4, back: { members: 3 } },
+  copy: { spec: { members: 4 }, members: 4 },
   upgrade: { spec: { image: `docker.io/library/redis:${newer}` }, version: newer },
   port: 8080,
   connect: connectServer,

@@ -19,7 +19,7 @@ export async function becomesAnother(living: Living): Promise<void> {
     ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: claim } },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   });
-  const promised = [...writers.values()].map((writer) => writer.remember());
+  const promised = [...writers].map(([member, writer]) => ({ member, verify: writer.remember() }));
   const cluster = { kind: engineOf(life.engine)?.resource.kind, name };
   await own('Backup', { cluster, to: { claim: { name: claim } } });
   await until('the backup is complete', () => isComplete('backups.quorate.io'));
@@ -31,11 +31,20 @@ export async function becomesAnother(living: Living): Promise<void> {
   const rests = () => seen.watched.decisions(again).at(-1)?.plan?.reason === 'Healthy';
   const isWhole = () => pods().length === copy.members && pods().every(isReady) && rests();
   await until('it has all its members, and rests', isWhole);
-  for (const verify of promised) await verify(addressesOf(pods(), port));
-  if (isAlone || !life.isSlow) {
+  const hasAll = async () => {
+    for (const { member, verify } of promised) {
+      const heirs = pods().filter(
+        ({ metadata }) => member === '' || metadata.name === member.replace(name, again),
+      );
+      await verify(addressesOf(heirs, port));
+    }
+  };
+  await hasAll();
+  if (life.isEachAlone) await isNotReplaced(living, { backup, again });
+  else if (isAlone || !life.isSlow) {
     await isReplaced(living, { backup, again });
     await until('it has all its members again, and rests', isWhole);
-    for (const verify of promised) await verify(addressesOf(pods(), port));
+    await hasAll();
   }
   await kubectl('delete', kind, again, '--wait=false');
   await kubectl('delete', 'backups.quorate.io,restores.quorate.io', backup);
@@ -52,6 +61,21 @@ async function isProven({ seen: { stage, watched }, name, until }: Living, backu
   const proof = () => conditionOf(watched.resource(name), 'RestoreProven');
   await until('its backup is tried out', () => proof() !== undefined);
   assert.match(proof()?.message ?? '', /was read: [1-9]/);
+}
+
+/** Members that keep their names have no place for new claims beside the old ones. */
+async function isNotReplaced(
+  { seen: { stage }, until }: Living,
+  { backup, again }: { backup: string; again: string },
+): Promise<void> {
+  const name = `${again}-replaced`;
+  await stage.apply({
+    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Restore', metadata: { name } },
+    spec: { backup, cluster: { name: again, replace: true } },
+  });
+  const reason = async () => conditionOf(await stage.get('restores.quorate.io', name), 'Complete')?.reason;
+  await until('that is refused', async () => (await reason()) === 'NotInPlace');
+  await stage.kubectl('delete', 'restores.quorate.io', name);
 }
 
 /** The backup replaces all that the other cluster has: new members have it, and what was there is put aside. */

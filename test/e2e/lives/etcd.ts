@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { connectEtcd } from '../../../libs/engines/etcd/client/client.ts';
 import { newerVersion, olderVersion } from '../../etcd-versions.ts';
 import { canaryEnvironment } from '../canary.ts';
@@ -31,4 +32,11 @@ export const etcdLife: Life = {
   port: 2379,
   connect: (endpoint, { timeoutMs }) => connectEtcd(endpoint, { timeoutMs }),
   leader: 'leader',
+  also: {
+    // The newer version says at its start what it was told.
+    async 'it is upgraded, one member after another'({ seen, leader }) {
+      const log = await seen.stage.kubectl('logs', leader(), '--limit-bytes=200000');
+      assert.match(log, /"auto-compaction-mode":"periodic","auto-compaction-retention":"24h0m0s"/);
+    },
+  },
 };

@@ -13,6 +13,7 @@ export const natsLife: Life = {
   spec: { version: older, members: 3, storage: { size: '1Gi' }, pod: { env: canaryEnvironment } },
   members: 3,
   growth: { spec: { members: 5 }, members: 5, back: { members: 3 } },
+  copy: { spec: { members: 4 }, members: 4 },
   upgrade: { spec: { version: newer }, version: newer },
   port: 4222,
   connect: connectStream,

@@ -22,8 +22,7 @@ export const dormantRights: readonly DormantRight[] = [
     apiGroup: 'quorate.io',
     resource: 'apps',
     verb: 'patch',
-    reason:
-      'An App has no notes to be written, only a preset or a version, as in test/integration/teams.test.ts.',
+    reason: 'Only for an App with backups, a preset or a version from a wave.',
   },
   {
     ...worker,
@@ -50,6 +49,8 @@ export const dormantRights: readonly DormantRight[] = [
   ...[
     { apiGroup: 'quorate.io', resource: 'postgreses' },
     { apiGroup: 'quorate.io', resource: 'mongodbs' },
+    { apiGroup: 'quorate.io', resource: 'nats' },
+    { apiGroup: 'quorate.io', resource: 'apps' },
     { apiGroup: 'mysql.oracle.com', resource: 'mysqlclusters' },
   ].map((kind) => ({
     ...{ ...worker, ...kind, verb: 'create' },

@@ -53,7 +53,7 @@
   verbs: [create]
 # Clusters that begin with a backup, and what clusters ask for by a schedule.
 - apiGroups: [quorate.io]
-  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, backups, restores]
+  resources: [redises, postgreses, mongodbs, zookeepers, kafkas, cassandras, nats, apps, backups, restores]
   verbs: [create]
 # Clusters that begin with a backup, and what clusters ask for by a schedule.
 - apiGroups: [mysql.oracle.com]

@@ -1,18 +1,17 @@
-import { labelsOf, type Step } from '../../../engine/contract.ts';
-import { digest } from '../../../engine/digest.ts';
-import type { FillJob } from '../../../members/backup/job.ts';
-import type { Origin } from '../../../members/backup/origin.ts';
-import { deletePod, jobPod, sourceOf } from '../../../members/backup/pod.ts';
-import { type ClusterName, memberHost } from '../../../members/names.ts';
-import { ownerReference } from '../../../members/objects/owned.ts';
-import { servesIn } from '../../../members/serving.ts';
-import type { CreateObject } from '../../../members/steps/objects.ts';
-import { certificateFiles, clientFiles } from '../../../members/tls.ts';
-import type { Situation } from '../../../members/world.ts';
-import { brokersIn, type World } from '../overview.ts';
+import { labelsOf, type Step } from '../../engine/contract.ts';
+import { digest } from '../../engine/digest.ts';
+import type { FillJob } from '../backup/job.ts';
+import type { Origin } from '../backup/origin.ts';
+import { deletePod, jobPod, sourceOf } from '../backup/pod.ts';
+import { type ClusterName, memberHost } from '../names.ts';
+import { ownerReference } from '../objects/owned.ts';
+import { servesIn } from '../serving.ts';
+import type { CreateObject } from '../steps/objects.ts';
+import { certificateFiles, clientFiles } from '../tls.ts';
+import type { Situation, World } from '../world.ts';
 
 /**
- * Only the controllers can say where a partition is, so no member can begin with files of a backup. All begin empty, and a pod brings
+ * For a database whose members cannot begin with files of a backup (`isLoaded` in its rules). All begin empty, and a pod brings
  * the backup in as a client would. The cluster has formed when that is done, and its service for clients leads nowhere before.
  */
 
@@ -30,7 +29,10 @@ const pauseMs = 10_000;
 const loaderName = ({ cluster, claims }: World): string =>
   `${cluster.name}-load-${digest(claims.map(({ uid }) => uid)).slice(0, 8)}`;
 
-export const loading: Situation<World> = {
+/** `receiversOf`: the numbers of the members that clients speak to. */
+export const loadingInto = <Where extends World>(
+  receiversOf: (world: Where) => number[],
+): Situation<Where> => ({
   reason: 'Loading',
   decide(world) {
     const { resource, notes, facts, pods, nowMs } = world;
@@ -47,7 +49,7 @@ export const loading: Situation<World> = {
     if (!pod)
       return {
         message,
-        steps: loaders.value.length > 0 ? [] : [createLoader(world, origin, message)],
+        steps: loaders.value.length > 0 ? [] : [createLoader(world, origin, receiversOf(world), message)],
         ...waits,
       };
     if (!['Succeeded', 'Failed'].includes(pod.phase))
@@ -65,10 +67,10 @@ export const loading: Situation<World> = {
       ...waits,
     };
   },
-};
+});
 
 /** One for members of before must not write to the present ones. Before the cluster has formed, that of now stays as its witness. */
-export const loaderLeft: Situation<World> = {
+export const loaderLeft: Situation = {
   reason: 'LoaderLeft',
   decide(world) {
     const { facts, notes } = world;
@@ -85,12 +87,12 @@ export const loaderLeft: Situation<World> = {
   },
 };
 
-function createLoader(world: World, origin: Origin, why: string): Step {
+function createLoader(world: World, origin: Origin, receivers: number[], why: string): Step {
   const { rules, cluster, template, pods } = world;
   const tls = clientFiles(pods, template.tls?.clients?.own);
   const job: FillJob = {
     ...{ ...sourceOf(origin), engine: rules.name },
-    hosts: brokersIn(world).map((number) => memberHost(cluster, number)),
+    hosts: receivers.map((number) => memberHost(cluster, number)),
     // Its text must not depend on the order of what was read.
     ...(tls && { tls: certificateFiles.parse(tls) }),
   };
