@@ -112,6 +112,20 @@ for (const [kind, start] of Object.entries(stores))
       );
     });
 
+    if (kind === 's3')
+      test('a write that its server forgets in a restart is worth another attempt', async () => {
+        async function* blocks() {
+          // They are small, so that few are read ahead: the upload has begun by the last.
+          for (let count = 0; count < 24; count++) yield large.subarray(0, 2 << 20);
+          await server?.kill9();
+          await server?.restart();
+          yield large;
+        }
+        const source = Readable.from(blocks(), { objectMode: false });
+        await assert.rejects(store.write('forgotten/object', source, signal), named('STORE_UNREACHABLE'));
+        assert.deepEqual(await namesIn('forgotten'), []);
+      });
+
     test('keeps nothing of a write during which its server dies', {
       skip: !server && 'it has none',
     }, async () => {
