@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { TLSSocket } from 'node:tls';
 import { Redis } from 'ioredis';
 import { messageOf } from '../../errors/catalogue.ts';
 import type { MemberOptions, TrustedName } from '../../members/credentials.ts';
@@ -130,7 +131,11 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, password, tls }) 
         call('INFO', () => redis.info('everything')),
         call('CONFIG GET', () => redis.config('GET', 'tls-replication')) as Promise<string[]>,
       ]);
-      const secured = value === 'yes' && { isSecure: true as const };
+      const shown = redis.stream instanceof TLSSocket && redis.stream.getPeerCertificate()?.valid_from;
+      const secured = {
+        ...(value === 'yes' && { isSecure: true as const }),
+        ...(shown && { certificateFromMs: Date.parse(shown) }),
+      };
       if (!isInCluster(info)) {
         // Until it has read its data, it can neither lead nor copy.
         if (isLoading(info)) throw redisError('REDIS_UNREACHABLE', `${ip} is still reading its data`);

@@ -1,6 +1,7 @@
 import { mendLabels, withStanding } from '../../members/standing.ts';
 import type { Situation } from '../../members/world.ts';
 import type { Shard, World } from './ring.ts';
+import { readingSteps } from './tls.ts';
 
 /** How many pods must stay ready: all but one, where each shard has a replica that could take over. */
 function leastReady({ ring, pods }: World): number {
@@ -17,7 +18,15 @@ export const kept = <Where extends World>(situations: Situation<Where>[]): Situa
     reason,
     decide(world) {
       const decided = decide(world);
-      if (!decided || world.notes?.formed) return decided && withStanding(world, decided, leastReady(world));
-      return { ...decided, steps: [...(decided.steps ?? []), ...mendLabels(world)] };
+      if (!decided) return undefined;
+      const { steps = [] } = decided;
+      if (!world.notes?.formed) return { ...decided, steps: [...steps, ...mendLabels(world)] };
+      // A new certificate waits for no member that is away, and no other step waits for it.
+      const reading = steps.length === 0 ? readingSteps(world) : [];
+      return withStanding(
+        world,
+        reading.length > 0 ? { ...decided, steps: reading } : decided,
+        leastReady(world),
+      );
     },
   }));

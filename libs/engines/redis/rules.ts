@@ -48,7 +48,7 @@ function template(spec: RedisSpec): Template {
 }
 
 /** Where a member finds its certificates. */
-const tlsFolder = '/etc/redis-tls';
+export const tlsFolder = '/etc/redis-tls';
 
 /** How it speaks TLS may change while it runs, and is read whenever it starts. */
 const tlsPath = `metadata.annotations['${tlsAnnotation}']`;

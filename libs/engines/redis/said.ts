@@ -21,6 +21,8 @@ export interface NodeFact {
   isWhole: boolean;
   /** It comes to the others with TLS. */
   isSecure?: true;
+  /** From when on the certificate is valid that it has shown us. */
+  certificateFromMs?: number;
   /** Of a replica: the id of its primary. */
   of: string | null;
   /** Of a replica: whether it follows its primary at present. */

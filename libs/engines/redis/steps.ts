@@ -1,17 +1,15 @@
 import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
-import { sortedJson } from '../../engine/digest.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import type { Passwords } from '../../members/password.ts';
 import { takeConfig } from '../../members/steps/config.ts';
-import { patchSeen } from '../../members/steps/objects.ts';
 import { sharedSteps } from '../../members/steps/table.ts';
-import { type MemberTls, tlsAnnotation } from '../../members/tls.ts';
 import type { Connect, RedisNode } from './client.ts';
 import { isRedisError } from './errors.ts';
 import { primarySteps } from './primary/steps.ts';
 import { redisRules } from './rules.ts';
 import { countOf, hasSlot, type Range, shortId } from './said.ts';
 import { settingsOf, startOnly } from './settings.ts';
+import { tlsSteps } from './tls-steps.ts';
 
 /** Steps on the nodes themselves. Each looks at them again before it does anything. */
 
@@ -65,13 +63,6 @@ export interface MoveSlots {
   slots: Range[];
   /** The other primaries, who are told. */
   others: string[];
-}
-
-export interface TurnTls {
-  /** How these speak TLS from now on, also when they start again. */
-  pods: { name: string; uid: string; tls: MemberTls }[];
-  /** Who is told while it runs. */
-  servers: { ip: string; isSecure: boolean }[];
 }
 
 /** What others must confirm right before a member is taken away: it has no slots, and no other copies what only it has. */
@@ -158,27 +149,7 @@ export function redisSteps(
       }
     }),
 
-    /** Their pods first: what is cut off then is seen, and gone on with. */
-    async turnTls({ pods, servers }: TurnTls, context): Promise<StepOutcome> {
-      const noted = await Promise.all(
-        pods.map(({ name, uid, tls }) =>
-          patchSeen(
-            'pod',
-            name,
-            { metadata: { uid, annotations: { [tlsAnnotation]: sortedJson(tls) } } },
-            context,
-          ),
-        ),
-      );
-      const obstacle = noted.find(({ outcome }) => outcome !== 'done');
-      if (obstacle) return obstacle;
-      const told = await Promise.allSettled(
-        servers.map(({ ip, isSecure }) => at(ip, context, (node) => node.secure(isSecure))),
-      );
-      const failed = told.find((each) => each.status === 'rejected');
-      if (failed) throw failed.reason;
-      return { outcome: 'done' };
-    },
+    ...tlsSteps(at),
 
     // An address may have gone to a node of another cluster meanwhile, and whoever meets that makes one cluster of the two.
     async meet({ at: anchor, others }: Meet, context): Promise<StepOutcome> {

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
+import { X509Certificate } from 'node:crypto';
 import { test } from 'node:test';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { bindingSecretName } from '../../members/binding.ts';
 import { entriesOf } from '../../members/password.ts';
 import { ownCertificate, parseMemberTls, tlsAnnotation } from '../../members/tls.ts';
 import { modeOf, onlyTls } from '../../members/tls-modes.ts';
+import type { Connect } from './client.ts';
 import { storyOf } from './testing/story.ts';
 
 type Story = Awaited<ReturnType<typeof storyOf>>;
@@ -82,16 +84,47 @@ test('a node that has missed the turn is told of it, though nobody reaches it', 
   await story.settle();
 });
 
-test('a certificate that is lost is made again, and all members get it', async () => {
-  const story = await storyOf({ tls: {} });
-  const trusted = () => new Set(story.pods().map((pod) => tlsOf(pod)?.members?.trusts));
-  const [before] = trusted();
-  const isIt = ({ metadata }: KubeObject) => metadata.name === ownCertificate('example').secret;
-  const secret = story.node.kube.kept(resourceTypes.secret).find(isIt);
-  assert.ok(secret);
-  story.node.kube.remove(resourceTypes.secret, secret);
-  await until(story, () => !trusted().has(before));
-  await story.settle();
-  assert.equal(trusted().size, 1);
-  assert.deepEqual(story.likeness.violations(), []);
-});
+for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary': 1 }))
+  test(`${kind}: a certificate that is lost is made again, and members read it when their pods have it`, async () => {
+    const shown = new Map<string, number>();
+    let inPodsMs: number | undefined;
+    const speaking =
+      (connect: Connect): Connect =>
+      (ip, options) => {
+        const node = connect(ip, options);
+        return {
+          ...node,
+          look: async () => ({
+            ...(await node.look()),
+            ...(shown.has(ip) && { certificateFromMs: shown.get(ip) ?? 0 }),
+          }),
+          async configure(settings) {
+            if (settings.has('tls-cert-file') && inPodsMs !== undefined) shown.set(ip, inPodsMs);
+          },
+        };
+      };
+    const story = await storyOf({ shards, tls: {} }, { speaking });
+    const { kube, running } = story.node;
+    const isIt = ({ metadata }: KubeObject) => metadata.name === ownCertificate('example').secret;
+    const secret = () => kube.kept(resourceTypes.secret).find(isIt);
+    const issuedMs = () => Date.parse(new X509Certificate(entriesOf(secret())['tls.crt'] ?? '').validFrom);
+    const noted = () => [...new Set(story.pods().map((pod) => tlsOf(pod)?.fromMs))];
+    const uids = () => story.pods().map(({ metadata }) => metadata.uid);
+    const [beforeMs, pods, lost] = [issuedMs(), uids(), secret()];
+    assert.ok(lost);
+    for (const { ip } of running()) shown.set(ip, beforeMs);
+    await story.live(10);
+    kube.remove(resourceTypes.secret, lost);
+    const { steps } = await story.live(20);
+    assert.deepEqual(
+      steps.map(({ step }) => step),
+      pods.map(() => 'readCertificate'),
+    );
+    assert.deepEqual(noted(), [beforeMs], 'their pods do not have the files yet');
+    inPodsMs = issuedMs();
+    await story.settle();
+    assert.notEqual(inPodsMs, beforeMs);
+    assert.deepEqual(noted(), [inPodsMs]);
+    assert.deepEqual(uids(), pods);
+    assert.deepEqual(story.likeness.violations(), []);
+  });

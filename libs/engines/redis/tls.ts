@@ -1,14 +1,15 @@
 import type { Step } from '../../engine/contract.ts';
 import type { PodFact } from '../../members/facts/facts.ts';
-import { type MemberTls, turnTls } from '../../members/tls.ts';
+import { certificateIn, type MemberTls, ownCertificate, turnTls } from '../../members/tls.ts';
 import { isKnown, modeOf, modesOf, onlyTls, tlsIn } from '../../members/tls-modes.ts';
 import type { World as AnyWorld } from '../../members/world.ts';
 import { portFor } from './ports.ts';
 import type { RedisSpec } from './resource.ts';
 import { isLiving, type RedisSituation, type World } from './ring.ts';
+import { tlsFolder } from './rules.ts';
 import type { RedisSaid } from './said.ts';
 import { forTls } from './settings.ts';
-import type { TurnTls } from './steps.ts';
+import type { ReadCertificate, TurnTls } from './tls-steps.ts';
 
 /**
  * How members come to speak TLS while they serve, and cease to. A port of Redis is for TLS or for others, so they have two of them meanwhile.
@@ -34,9 +35,10 @@ export function withTls<Where extends AnyWorld<RedisSpec, RedisSaid>>(world: Whe
   const mode = modeFor(world, turn.mode);
   const { issuesFor, fromMs } = turn;
   if (mode === 0) return { ...world, template: { ...template, issuesFor } };
-  const tls = tlsIn(mode, turn);
+  const { files } = turn;
+  const tls = tlsIn(mode, { files, trusts: certificateIn(world, files)?.trusts ?? turn.trusts });
   const { config } = template;
-  // They restart for another certificate, and for what is open to clients.
+  // They restart for another authority, and for what is open to clients.
   const settings = { ...template.settings, 'spec.tls': tls.members };
   return {
     ...world,
@@ -110,3 +112,27 @@ export const announced: RedisSituation = {
     return { message, requeueAfterMs: 5000 };
   },
 };
+
+/**
+ * Members that show another certificate than the Secret has are told to read their files again, until these have arrived in their pods.
+ * What each shows is noted on its pod, by which one that ends soon is told of.
+ */
+export function readingSteps(world: World): Step[] {
+  const files = ownCertificate(world.cluster.name);
+  const certificate = certificateIn(world, files);
+  if (!certificate) return [];
+  return world.ring.nodes.filter(isLiving).flatMap(({ pod, said: { certificateFromMs: fromMs } }): Step[] => {
+    const { name, uid, ip, tls, deleting } = pod;
+    if (fromMs === undefined || ip === null || deleting || tls?.members?.trusts !== certificate.trusts)
+      return [];
+    const step = { subject: name, independent: true } as const;
+    if (fromMs !== certificate.own.fromMs) {
+      const args: ReadCertificate = { ip, path: `${tlsFolder}/${files.certificate}` };
+      const why = `node ${name}: reads its certificate again, since secret ${files.secret} has another one`;
+      return [{ ...step, step: 'readCertificate', why, args }];
+    }
+    if (fromMs === tls.fromMs) return [];
+    const args: TurnTls = { pods: [{ name, uid, tls: { ...tls, fromMs } }], servers: [] };
+    return [{ ...step, step: 'turnTls', why: `pod ${name}: its node shows the new certificate`, args }];
+  });
+}

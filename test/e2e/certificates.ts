@@ -1,0 +1,51 @@
+import { X509Certificate } from 'node:crypto';
+import { connect } from 'node:tls';
+import { authorityOf } from '../../libs/certificates/authority.ts';
+import type { KubeObject } from '../../libs/kube/object.ts';
+import { dataOf, entriesOf } from '../../libs/members/password.ts';
+import { until } from '../wait.ts';
+import type { PodStatus } from './look.ts';
+import type { Stage } from './stage.ts';
+
+/** The certificates of members, whatever their engine. */
+
+const hourMs = 3_600_000;
+
+export const ipOf = (pod: KubeObject): string | undefined => (pod['status'] as PodStatus | undefined)?.podIP;
+
+/** The serial number of the certificate that a member shows to a client; none where it is too busy to. */
+function shownBy(pod: KubeObject, port: number): Promise<string> {
+  return new Promise((resolve) => {
+    const socket = connect({ host: ipOf(pod) ?? '', port, rejectUnauthorized: false }, () => {
+      resolve(socket.getPeerX509Certificate()?.serialNumber ?? '');
+      socket.destroy();
+    });
+    socket.setTimeout(2000, () => socket.destroy(new Error('it does not answer')));
+    socket.once('error', () => resolve(''));
+  });
+}
+
+/** Whether all these members show the certificate with this serial number. */
+export const isShownBy = async (pods: KubeObject[], port: number, serialNumber: string): Promise<boolean> =>
+  (await Promise.all(pods.map((pod) => shownBy(pod, port)))).every((shown) => shown === serialNumber);
+
+/** Gives the cluster a certificate that ends within an hour. Answers the serial number of the one that Quorate makes then. */
+export async function letRenew(stage: Stage, kind: string, cluster: string): Promise<string> {
+  const secret = async (name: string) => entriesOf(await stage.get('secret', `${cluster}-${name}`));
+  const { 'tls.crt': certificate = '', 'tls.key': key = '' } = await secret('ca');
+  const names = [cluster, `*.${cluster}`, `${cluster}-client`].map(
+    (name) => `${name}.${stage.namespace}.svc`,
+  );
+  const ending = await (await authorityOf({ certificate, key })).issue(
+    { commonName: cluster, usages: ['server', 'client'], names: [...names, 'localhost'] },
+    { notBefore: new Date(Date.now() - 100 * hourMs), notAfter: new Date(Date.now() + hourMs) },
+  );
+  const data = dataOf({ 'tls.crt': ending.certificate, 'tls.key': ending.key });
+  await stage.kubectl('patch', 'secret', `${cluster}-tls`, '--type=merge', '-p', JSON.stringify({ data }));
+  // No event tells of a Secret: any change of the cluster does.
+  await stage.kubectl('annotate', kind, cluster, 'example.com/look=now');
+  return until('it is renewed', async () => {
+    const { validTo, serialNumber } = new X509Certificate((await secret('tls'))['tls.crt'] ?? '');
+    return Date.parse(validTo) > Date.now() + 80 * 24 * hourMs && serialNumber;
+  });
+}

@@ -1,0 +1,58 @@
+import assert from 'node:assert/strict';
+import { describe } from 'node:test';
+import { tlsPort } from '../../libs/engines/redis/ports.ts';
+import { changedAtAnnotation } from '../../libs/members/binding.ts';
+import { tlsAnnotation } from '../../libs/members/tls.ts';
+import { isShownBy, letRenew } from './certificates.ts';
+import { storyteller } from './lives/life.ts';
+import { living } from './lives/living.ts';
+import { redisLife } from './lives/redis.ts';
+import { redisPrimaryLife } from './lives/redis-primary.ts';
+import { openStage } from './stage.ts';
+import { containerOf } from './watched.ts';
+
+/** Certificates of Redis, on real servers, while a client writes. How a cluster that serves turns to TLS, its life tells. */
+
+const seen = await openStage();
+const { stage } = seen;
+
+describe('certificates of Redis', { concurrency: 2 }, () => {
+  for (const [name, life] of Object.entries({ sharded: redisLife, single: redisPrimaryLife }))
+    describe(name, { concurrency: 1 }, () => {
+      const cluster = living(seen, name, life);
+      const { until, pods, rests, readBinding } = cluster;
+      const chapter = storyteller();
+
+      chapter('it begins with them', async () => {
+        await cluster.apply({ ...life.spec, tls: {} });
+        await until('applications are told to come with TLS', readBinding);
+        await rests(life.members);
+        await cluster.servesAll();
+      });
+
+      chapter('one that is about to end is renewed, and nobody restarts for it', async () => {
+        const runs = pods().map(containerOf);
+        const renewed = await letRenew(stage, cluster.kind, name);
+        await until('all members show it', () => isShownBy(pods(), tlsPort, renewed));
+        await until('nothing is left to do', () => {
+          const { plan } = seen.watched.decisions(name).at(-1) ?? {};
+          return plan?.reason === 'Healthy' && plan.steps.length === 0;
+        });
+        await cluster.servesAll();
+        assert.deepEqual(pods().map(containerOf), runs);
+      });
+
+      chapter('they are turned off: no write is lost', async () => {
+        await cluster.patch({ tls: null });
+        await until('applications are told to come without TLS', async () => !(await readBinding()));
+        // Applications get two minutes to read that. The only one here has done so.
+        const longAgo = `${changedAtAnnotation}=${new Date(Date.now() - 3_600_000).toISOString()}`;
+        await stage.kubectl('annotate', 'secret', `${name}-app`, longAgo, '--overwrite');
+        await until('nobody speaks TLS', () =>
+          pods().every(({ metadata }) => !metadata.annotations?.[tlsAnnotation]),
+        );
+        await rests(life.members);
+        await cluster.finish();
+      });
+    });
+});
