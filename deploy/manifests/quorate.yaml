@@ -1388,6 +1388,9 @@ spec:
                     absSecret:
                       description: "The name of a Secret: storage-account, storage-key and, if it is not the public one, cloud."
                       type: string
+                    endpoint:
+                      description: The store's address, where it is not Azure's own.
+                      type: string
                   required:
                     - path
                 gcs:
@@ -1400,6 +1403,9 @@ spec:
                       description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
                     gcpSecret:
                       description: "The name of a Secret: access-token or credentials.json. Without it, the surroundings let us in."
+                      type: string
+                    endpoint:
+                      description: The store's address, where it is not Google's own.
                       type: string
                   required:
                     - path
@@ -2162,6 +2168,9 @@ spec:
                     absSecret:
                       description: "The name of a Secret: storage-account, storage-key and, if it is not the public one, cloud."
                       type: string
+                    endpoint:
+                      description: The store's address, where it is not Azure's own.
+                      type: string
                   required:
                     - path
                 gcs:
@@ -2174,6 +2183,9 @@ spec:
                       description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
                     gcpSecret:
                       description: "The name of a Secret: access-token or credentials.json. Without it, the surroundings let us in."
+                      type: string
+                    endpoint:
+                      description: The store's address, where it is not Google's own.
                       type: string
                   required:
                     - path

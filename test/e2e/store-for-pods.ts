@@ -6,11 +6,13 @@ import { type Link, linkTo } from '../faults/run/link.ts';
 import type { TestServer } from '../servers.ts';
 import type { Stage } from './stage.ts';
 
-/** An S3 store of this machine, which checks signatures: bucket `backups`, for the user `quorate` with the key `ours-alone`. */
+/** A store of this machine with a bucket `backups`. That for S3 checks signatures: of the user `quorate`, with the key `ours-alone`. */
 export interface StoreForPods {
   store: Store;
   server: TestServer;
-  /** The folder where its objects of `quorate/` are files. */
+  /** The entries of a Secret that it lets in. */
+  credentials: Record<string, string>;
+  /** The folder where its objects of `quorate/` are files; only that for S3 has any. */
   files: string;
   /** How pods reach it. */
   endpoint: string;
@@ -21,11 +23,11 @@ export interface StoreForPods {
 }
 
 /** Starts it until the last test of the file has ended. */
-export async function startStoreForPods(stage: Stage): Promise<StoreForPods> {
+export async function startStoreForPods(stage: Stage, kind = 's3'): Promise<StoreForPods> {
   const host = await hostForPods(stage);
-  const started = await stores['s3']?.();
-  if (!started?.server || !started.files) throw new Error('there is no store');
-  const { store, server, files } = started;
+  const started = await stores[kind]?.();
+  if (!started?.server) throw new Error(`there is no store ${kind}`);
+  const { store, server, files = server.dir, opening } = started;
   const link = await linkTo({ host: '127.0.0.1', port: server.port }, 0, host);
   after(async () => {
     await link.close();
@@ -33,6 +35,7 @@ export async function startStoreForPods(stage: Stage): Promise<StoreForPods> {
   });
   return {
     ...{ store, server, files, link, endpoint: `http://${host ?? '127.0.0.1'}:${link.port}` },
+    credentials: opening[1],
     skip:
       stage.bench.kubernetes === 'real' &&
       host === undefined &&

@@ -31,6 +31,7 @@ export const stores = z.object({
     .object({
       path,
       absSecret: secret('storage-account, storage-key and, if it is not the public one, cloud.'),
+      endpoint: endpoint("The store's address, where it is not Azure's own."),
     })
     .optional()
     .describe('Azure Blob Storage.'),
@@ -38,6 +39,7 @@ export const stores = z.object({
     .object({
       path,
       gcpSecret: secret('access-token or credentials.json. Without it, the surroundings let us in.'),
+      endpoint: endpoint("The store's address, where it is not Google's own."),
     })
     .optional()
     .describe('Google Cloud Storage.'),
@@ -76,8 +78,10 @@ export function placeOf(type: Type, { s3, abs, gcs, oss }: Stores): { to: Backup
   const named = (secret: string | undefined) => (secret ? { secret } : {});
   const at = (url: string | undefined) =>
     url ? { endpoint: url.includes('://') ? url : `https://${url}` } : {};
-  if (type === 'ABS') return { name, to: { azure: { container: bucket, ...named(abs?.absSecret) } } };
-  if (type === 'GCS') return { name, to: { gcs: { bucket, ...named(gcs?.gcpSecret) } } };
+  if (type === 'ABS')
+    return { name, to: { azure: { container: bucket, ...named(abs?.absSecret), ...at(abs?.endpoint) } } };
+  if (type === 'GCS')
+    return { name, to: { gcs: { bucket, ...named(gcs?.gcpSecret), ...at(gcs?.endpoint) } } };
   if (type === 'OSS') {
     // It speaks as Amazon's does at other addresses than those that its own tools take.
     const endpoint = (oss?.endpoint || 'oss-cn-hangzhou.aliyuncs.com').replace(/(^|\/)oss-/, '$1s3.oss-');
