@@ -5,6 +5,7 @@ import { describe, test } from 'node:test';
 import { entriesOf } from '../../libs/members/password.ts';
 import { until } from '../wait.ts';
 import { createCluster, specOf } from './cluster.ts';
+import { createExample } from './coreos/examples.ts';
 import { conditionOf, etcdCluster, openStage, statusOf } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';
 
@@ -17,12 +18,16 @@ const limitMs = 240_000;
 const { store, files, endpoint, skip } = await startStoreForPods(stage);
 
 const name = 'example-etcd-cluster';
-const etcdEndpoints = [`http://${name}-client:2379`];
 const awsSecret = 'aws';
-const at = (path: string, type = 'storageType') => ({
-  [type]: 'S3',
-  s3: { path: `backups/quorate/${path}`, awsSecret, endpoint, forcePathStyle: true },
-});
+const pathOf = (file: string) => `backups/quorate/${file}`;
+
+/** One of that operator's examples, for this file of the store. */
+const example = (name: string, file: string) =>
+  createExample(stage, name, {
+    'etcd-cluster-endpoints': '"http://example-etcd-cluster-client:2379"',
+    'full-s3-path': pathOf(file),
+    'aws-secret': awsSecret,
+  });
 const etcd = (kind: string, name: string, spec: object) =>
   stage.apply({ apiVersion: 'etcd.database.coreos.com/v1beta2', kind, metadata: { name }, spec });
 
@@ -42,7 +47,8 @@ await stage.apply({
   ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: awsSecret } },
   stringData: {
     credentials: '[default]\naws_access_key_id = quorate\naws_secret_access_key = ours-alone\n',
-    config: '[default]\nregion = eu-central-1\n',
+    // The examples name no endpoint.
+    config: `[default]\nregion = eu-central-1\nendpoint_url = ${endpoint}\n`,
   },
 });
 
@@ -54,14 +60,19 @@ describe('etcd’s own kinds of backup', { skip }, () => {
   test('one is kept under the very path, others under names with revision and time, and old ones go', async (t) => {
     const cluster = await createCluster(seen, t, name, { size: 1 });
     await etcdctl('put', 'state', 'before');
-    await etcd('EtcdBackup', 'once', { etcdEndpoints, ...at('etcd.backup') });
-    const { etcdVersion, etcdRevision } = await succeeded('etcdbackup', 'once');
+    await example('backup', 'etcd.backup');
+    const { etcdVersion, etcdRevision } = await succeeded('etcdbackup', `${name}-backup`);
     assert.equal(typeof etcdRevision, 'number');
     assert.match(String(etcdVersion), /^3\./);
     assert.ok(readdirSync(files).includes('etcd.backup'));
 
-    const backupPolicy = { backupIntervalInSecond: 5, maxBackups: 2 };
-    await etcd('EtcdBackup', 'periodic', { etcdEndpoints, ...at('periodic'), backupPolicy });
+    const periodic = `${name}-periodic-backup`;
+    await example('periodic-backup', 'periodic');
+    const isTaken = () => seen.watched.decisions(periodic).some(({ plan }) => plan?.reason === 'NotDue');
+    await until('it waits for its first interval', isTaken, limitMs);
+    // By the example, the first would go after ten minutes.
+    const sooner = { spec: { backupPolicy: { backupIntervalInSecond: 5, maxBackups: 2 } } };
+    await stage.kubectl('patch', 'etcdbackup', periodic, '--type=merge', '-p', JSON.stringify(sooner));
     const dated = () =>
       readdirSync(files)
         .filter((name) => /^periodic_v\d+_[\d:-]{19}$/.test(name))
@@ -69,7 +80,7 @@ describe('etcd’s own kinds of backup', { skip }, () => {
     const [first = ''] = await until('there is one', () => dated().length > 0 && dated(), limitMs);
     await until('the first is gone', () => !dated().includes(first), limitMs);
     assert.ok(dated().length <= 3);
-    await stage.kubectl('delete', 'etcdbackup', 'periodic');
+    await stage.kubectl('delete', 'etcdbackup', periodic);
     await cluster.finish();
     await etcdctl('put', 'state', 'after');
   });
@@ -86,13 +97,13 @@ describe('etcd’s own kinds of backup', { skip }, () => {
     };
     await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'etcd-client' }, stringData });
     const tls = { etcdEndpoints: ['https://sealed-client:2379'], clientTLSSecret: 'etcd-client' };
-    await etcd('EtcdBackup', 'sealed', { ...tls, ...at('sealed') });
+    const s3 = { path: pathOf('sealed'), awsSecret, endpoint, forcePathStyle: true };
+    await etcd('EtcdBackup', 'sealed', { ...tls, storageType: 'S3', s3 });
     await succeeded('etcdbackup', 'sealed');
     await stage.kubectl('delete', 'etcd', 'sealed', '--wait=false');
   });
 
-  const restore = (path: string) =>
-    etcd('EtcdRestore', name, { etcdCluster: { name }, ...at(path, 'backupStorageType') });
+  const restore = (file: string) => example('restore', file);
 
   test('a snapshot that is damaged touches nothing', async () => {
     await store.write('damaged', Readable.from([Buffer.alloc(4096 + 32)]), AbortSignal.timeout(10_000));

@@ -2,15 +2,17 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { after, describe } from 'node:test';
-import { connect as connectTls } from 'node:tls';
 import { parse } from 'yaml';
-import { authorityOf, createAuthority, yearFrom } from '../../libs/certificates/authority.ts';
+import { createAuthority, yearFrom } from '../../libs/certificates/authority.ts';
 import { type ClientTls, type Connect, connectEtcd } from '../../libs/engines/etcd/client/client.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { dataOf, entriesOf } from '../../libs/members/password.ts';
+import { olderVersion } from '../etcd-versions.ts';
 import { until } from '../wait.ts';
 import { certManagerOn } from './cert-manager.ts';
+import { ipOf, isShownBy, letRenew } from './certificates.ts';
 import { adoptCluster, specOf, type TestCluster } from './cluster.ts';
+import { createExample } from './coreos/examples.ts';
 import { storyteller } from './lives/life.ts';
 import { conditionOf, etcdCluster, openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
@@ -19,9 +21,6 @@ import { containerOf } from './watched.ts';
 
 const seen = await openStage();
 const { stage, watched } = seen;
-
-const ipOf = (pod: KubeObject): string | undefined =>
-  (pod['status'] as { podIP?: string } | undefined)?.podIP;
 
 /** Whether the member in this pod wants clients to speak TLS, and whether it hears others that do not. */
 const flagsOf = (pod: KubeObject): string =>
@@ -47,18 +46,6 @@ const secret = async (name: string) => entriesOf(await stage.get('secret', name)
 
 const patch = (name: string, spec: object) =>
   stage.kubectl('patch', 'etcd', name, '--type=merge', '-p', JSON.stringify({ spec }));
-
-/** The certificate that a member shows to a client; none where it is too busy to. */
-function shownBy(pod: KubeObject): Promise<string> {
-  return new Promise((resolve) => {
-    const socket = connectTls({ host: ipOf(pod) ?? '', port: 2379, rejectUnauthorized: false }, () => {
-      resolve(socket.getPeerX509Certificate()?.serialNumber ?? '');
-      socket.destroy();
-    });
-    socket.setTimeout(2000, () => socket.destroy(new Error('it does not answer')));
-    socket.once('error', () => resolve(''));
-  });
-}
 
 const runsOf = (cluster: TestCluster) => cluster.pods().map(containerOf);
 
@@ -135,32 +122,9 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
 
     chapter('a certificate that is about to end is renewed, and nobody restarts for it', async () => {
       const runs = runsOf(cluster);
-      const kept = await secret('own-ca');
-      const authority = await authorityOf({
-        certificate: kept['tls.crt'] ?? '',
-        key: kept['tls.key'] ?? '',
-      });
-      const hourMs = 3_600_000;
-      const names = ['own', '*.own', 'own-client'].map((name) => `${name}.${stage.namespace}.svc`);
-      const ending = await authority.issue(
-        { commonName: 'own', usages: ['server', 'client'], names: [...names, 'localhost'] },
-        { notBefore: new Date(Date.now() - 100 * hourMs), notAfter: new Date(Date.now() + hourMs) },
-      );
-      const data = dataOf({ 'tls.crt': ending.certificate, 'tls.key': ending.key });
-      await stage.kubectl('patch', 'secret', 'own-tls', '--type=merge', '-p', JSON.stringify({ data }));
-      // No event tells of a Secret: any change of the cluster does.
-      await stage.kubectl('annotate', 'etcd', 'own', 'example.com/look=now');
-      const renewed = await until('it is renewed', async () => {
-        const { 'tls.crt': certificate = '' } = await secret('own-tls');
-        const { validTo, serialNumber } = new X509Certificate(certificate);
-        return Date.parse(validTo) > Date.now() + 80 * 24 * hourMs && serialNumber;
-      });
+      const renewed = await letRenew(stage, 'etcd', 'own');
       // A kubelet brings the files up to date within a minute or two.
-      const isShown = async () => {
-        const shown = await Promise.all(cluster.pods().map(shownBy));
-        return shown.every((serial) => serial === renewed);
-      };
-      await cluster.until('all members show it', isShown, 240_000);
+      await cluster.until('all members show it', () => isShownBy(cluster.pods(), 2379, renewed), 240_000);
       assert.deepEqual(runsOf(cluster), runs);
       await cluster.verify();
     });
@@ -208,8 +172,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       const runs = runsOf(cluster);
       await issue();
       const { serialNumber } = new X509Certificate(known.certificate ?? '');
-      const isShown = async () =>
-        (await Promise.all(cluster.pods().map(shownBy))).every((serial) => serial === serialNumber);
+      const isShown = () => isShownBy(cluster.pods(), 2379, serialNumber);
       await cluster.until('all members show it', isShown, 240_000);
       assert.deepEqual(runsOf(cluster), runs);
     });
@@ -226,23 +189,16 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
   describe('given, as the coreos etcd-operator takes them', { concurrency: 1 }, () => {
     const known: Partial<ClientTls> = {};
     const cluster = adoptCluster(seen, { after }, 'example', { connect: comingTo('example', known) });
+    const theirs = createAuthority('somebody', yearFrom(new Date()));
     const chapter = storyteller();
 
     chapter('its example begins when the Secrets are there', async () => {
-      await stage.apply(
-        etcdCluster('example', {
-          ...specOf({}),
-          TLS: {
-            static: {
-              member: { peerSecret: 'etcd-peer-tls', serverSecret: 'etcd-server-tls' },
-              operatorSecret: 'etcd-client-tls',
-            },
-          },
-        }),
-      );
+      await createExample(stage, 'tls-cluster');
+      // It names no version, and nobody has an image of the one that this means.
+      await patch('example', { version: olderVersion });
       await cluster.says('Blocked', 'CertificateMissing', /etcd-client-tls.*no such Secret/);
       const { namespace } = stage;
-      const authority = await createAuthority('somebody', yearFrom(new Date()));
+      const authority = await theirs;
       // etcd asks the DNS backwards whose address it is that comes with a wildcard. A small Kubernetes for tests may not know.
       const each =
         stage.bench.kubernetes === 'real'
@@ -286,6 +242,30 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       );
       await assert.rejects(client.status(), { code: 'ETCD_UNREACHABLE' });
       client.close();
+    });
+
+    chapter('one that nobody renews is told of two weeks before it ends', async () => {
+      const dayMs = 24 * 3_600_000;
+      const endsIn = async (days: number) => {
+        const { certificate, key } = await (await theirs).issue(
+          { commonName: 'etcd-client', usages: ['client'], names: ['quorate'] },
+          { notBefore: new Date(Date.now() - 90 * dayMs), notAfter: new Date(Date.now() + days * dayMs) },
+        );
+        const data = dataOf({ 'etcd-client.crt': certificate, 'etcd-client.key': key });
+        await stage.kubectl(
+          'patch',
+          'secret',
+          'etcd-client-tls',
+          '--type=merge',
+          '-p',
+          JSON.stringify({ data }),
+        );
+        await stage.kubectl('annotate', 'etcd', 'example', `example.com/look=${days}`, '--overwrite');
+      };
+      await endsIn(13);
+      await cluster.says('Degraded', 'CertificateExpiring', /etcd-client-tls: its certificate ends on/);
+      await endsIn(15);
+      await cluster.healed(3);
     });
 
     chapter('a pod is lost, and its member is replaced', async () => {

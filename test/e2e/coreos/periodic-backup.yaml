@@ -1,0 +1,13 @@
+apiVersion: etcd.database.coreos.com/v1beta2
+kind: EtcdBackup
+metadata:
+  name: example-etcd-cluster-periodic-backup
+spec:
+  etcdEndpoints: [<etcd-cluster-endpoints>]
+  storageType: S3
+  backupPolicy:
+    backupIntervalInSecond: 125
+    maxBackups: 4
+  s3:
+    path: <full-s3-path>
+    awsSecret: <aws-secret>
