@@ -1,88 +1,361 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { open, readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { describe, test } from 'node:test';
+import { describe } from 'node:test';
 import { generateX25519Identity } from 'age-encryption';
-import { connectEtcd } from '../../libs/engines/etcd/client/client.ts';
-import { until } from '../wait.ts';
-import { createCluster, endpointOf, specOf } from './cluster.ts';
+import { type KubeObject, labels } from '../../libs/kube/object.ts';
+import type { Store } from '../writer.ts';
+import { ipOf } from './certificates.ts';
+import { quorate } from './command-line.ts';
 import { killWorkers } from './kill-workers.ts';
-import { conditionOf, openStage } from './stage.ts';
+import { etcdLife } from './lives/etcd.ts';
+import { type Life, storyteller } from './lives/life.ts';
+import { addressesOf, type Living, living, podName, uidsOf, watchedLife } from './lives/living.ts';
+import { redisLife } from './lives/redis.ts';
+import { askServer } from './lives/redis-keys.ts';
+import { isGoing } from './look.ts';
+import { conditionOf, openStage, statusOf } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';
 
-/** A backup to a store, and the way back, which somebody interrupts in the middle. */
+/**
+ * Backups to a store, and all ways back, which somebody interrupts in the middle while clients write. The engines go side by side
+ * and in step, since they have the same workers.
+ */
 
 const seen = await openStage({ killsServices: true });
 const { stage, watched } = seen;
-const { server, files, link, endpoint, skip } = await startStoreForPods(stage);
-const limitMs = 240_000;
 
-/** More than a store takes in one piece, and of values that cannot be made smaller. */
-const values = 48;
-const middle = 24 << 20;
+/** More than a store takes in one piece, and they cannot be made smaller. */
+const large = new Map(
+  Array.from({ length: 40 }, (_, number) => [`large/${number}/`, randomBytes(250_000).toString('hex')]),
+);
+
+/** So much passes before each interruption, in bytes: far less than any shard has. */
+const middleBytes = 2 << 20;
+
+interface Engine {
+  life: Life;
+  /** What another cluster has of its own, and how many members that makes. */
+  copy: { spec: object; members: number };
+  /** Without these members it cannot go on. */
+  needed(pods: KubeObject[]): Promise<KubeObject[]>;
+}
+
+const engines: Record<string, Engine> = {
+  etcd: { life: etcdLife, copy: { spec: { size: 1 }, members: 1 }, needed: async (pods) => pods.slice(1) },
+  redis: {
+    ...{ life: redisLife, copy: { spec: { replicas: 0 }, members: 3 } },
+    async needed(pods) {
+      const [endpoint = ''] = addressesOf(pods, redisLife.port);
+      const slots = await askServer(endpoint, { timeoutMs: 30_000 }, 'CLUSTER', 'SLOTS');
+      const [[, , ...shard] = []] = slots as [first: number, last: number, ...nodes: [ip: string][]][];
+      return pods.filter((pod) => shard.some(([ip]) => ip === ipOf(pod)));
+    },
+  },
+};
+
+/** A cluster that clients write to, with a store of its own. */
+const sideOf = async ([name, engine]: [string, Engine]) => ({
+  ...{ ...engine, ...(await startStoreForPods(stage)), name, cluster: living(seen, name, engine.life) },
+  /** By the name of a backup: verifies the writes that were acknowledged before it. */
+  promised: new Map<string, (endpoints: string[]) => Promise<void>>(),
+});
+type Side = Awaited<ReturnType<typeof sideOf>>;
+
+const sides = await Promise.all(Object.entries(engines).map(sideOf));
+const each = (work: (side: Side) => Promise<unknown>) => Promise.all(sides.map(work));
 
 const own = (kind: string, name: string, spec: object) =>
   stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
-const isComplete = async (kind: string, name: string) =>
-  conditionOf(await stage.get(`${kind}.quorate.io`, name), 'Complete')?.status === 'True';
+const requestOf = (kind: 'backups' | 'restores', name: string) => stage.get(`${kind}.quorate.io`, name);
 
-/** What is done in the middle: to the pod that reads or writes, to the store, or to Quorate. */
-const interruptions: Record<string, (pod: string) => Promise<unknown>> = {
-  pod: (pod) => stage.kubectl('delete', 'pod', pod, '--force', '--grace-period=0'),
-  store: () => server.restart(),
-  // On a real Kubernetes, other tests need the same workers meanwhile.
-  ...(stage.bench.kubernetes === 'sandbox' && { worker: killWorkers }),
-};
-
-/** How much of what the store has is encrypted, in bytes. */
-const encryptedBytes = () =>
-  readdirSync(dirname(files), { recursive: true, withFileTypes: true })
-    .flatMap((entry) => (entry.isFile() ? [readFileSync(join(entry.parentPath, entry.name))] : []))
-    .filter((bytes) => bytes.indexOf('age-encryption.org/v1\n') === 0)
-    .reduce((sum, { length }) => sum + length, 0);
-
-/** Nothing passes any more when half of it has, and until the interruption is over. */
-async function interrupt(what: string, begin: () => Promise<unknown>, pod: string): Promise<void> {
-  link.cutAfter(middle);
-  await begin();
-  await until('it is half done', () => link.isCut, limitMs);
-  await interruptions[what]?.(pod);
-  link.mend();
+/** Waits until the request is complete, and answers its status. */
+async function completed({ cluster }: Side, kind: 'backups' | 'restores', name: string) {
+  const hasEnded = () =>
+    watched
+      .decisions(name)
+      .some(({ plan }) => ['Complete', 'Failed'].includes(String(plan?.status?.['state'])));
+  await cluster.until(`${name} has ended`, hasEnded);
+  await cluster.until(`${name} says so`, async () => {
+    const request = await requestOf(kind, name);
+    assert.notEqual(statusOf(request)['state'], 'Failed', conditionOf(request, 'Complete')?.message);
+    return conditionOf(request, 'Complete')?.status === 'True';
+  });
+  return statusOf(await requestOf(kind, name));
 }
 
-describe('in the middle of a backup and of the way back', { skip }, () => {
-  test('there is a cluster with data', async (t) => {
-    const cluster = await createCluster(seen, t, 'kept', { size: 1 });
-    const [member] = cluster.pods().map(endpointOf);
-    const client = connectEtcd(member ?? '', { timeoutMs: 60_000 });
-    t.after(() => client.close());
-    for (let number = 0; number < values; number++)
-      await client.put(`large/${number}`, randomBytes(500_000).toString('hex'));
-    await cluster.finish();
-    const stringData = { AWS_ACCESS_KEY_ID: 'quorate', AWS_SECRET_ACCESS_KEY: 'ours-alone' };
-    await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'store' }, stringData });
-    const key = { key: await generateX25519Identity() };
-    await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'key' }, stringData: key });
+/** Who is killed. `owner` tells of each side whose pods speak to the store. */
+const kills = {
+  async worker() {
+    // On a real Kubernetes, other tests need the same workers meanwhile.
+    if (stage.bench.kubernetes === 'sandbox') await killWorkers();
+  },
+  pod: (owner: (side: Side) => string) =>
+    each(async (side) => {
+      const atWork = () =>
+        watched
+          .pods(owner(side))
+          .filter((pod) => !['Succeeded', 'Failed'].includes(statusOf(pod).phase ?? ''));
+      await side.cluster.until('a pod is at work', () => atWork().length > 0);
+      await stage.kubectl(
+        'delete',
+        ...atWork().map(podName),
+        '--force',
+        '--grace-period=0',
+        '--ignore-not-found',
+      );
+      side.link.drop();
+    }),
+  store: () =>
+    each(async ({ server, link }) => {
+      await server.kill9();
+      link.drop();
+      link.mend();
+      await server.restart();
+    }),
+};
+
+const cutSoon = ({ link }: Side) => link.cutAfter(middleBytes);
+const untilCut = () => each(({ cluster, link }) => cluster.until('it is in the middle', () => link.isCut));
+const mend = () => each(async ({ link }) => link.mend());
+
+/**
+ * What has begun meets all three. Nothing passes to or from the store while one is killed. The store is last: else the pod might be
+ * killed before it has noticed.
+ */
+async function killAll(owner: (side: Side) => string): Promise<void> {
+  await untilCut();
+  await kills.worker();
+  await kills.pod(owner);
+  await mend();
+  sides.forEach(cutSoon);
+  await untilCut();
+  await kills.store();
+}
+
+/** Does it with a client of the cluster, and again where a member was too busy. */
+async function withClient(
+  { life, pods, until }: Living,
+  use: (client: Store) => Promise<unknown>,
+): Promise<void> {
+  await until('a client is served', async () => {
+    const client = life.connect(addressesOf(pods(), life.port)[0] ?? '', { timeoutMs: 20_000 });
+    return use(client)
+      .then(
+        () => true,
+        (error: unknown) => {
+          if (error instanceof assert.AssertionError) throw error;
+          return false;
+        },
+      )
+      .finally(() => client.close());
+  });
+}
+
+/** The cluster has all that was acknowledged before this backup, and nothing of what came after all backups. */
+async function assertHas(cluster: Living, { promised }: Side, backup: string): Promise<void> {
+  const verify = promised.get(backup);
+  assert.ok(verify);
+  await verify(addressesOf(cluster.pods(), cluster.life.port));
+  await withClient(cluster, async (client) => {
+    for (const [key, value] of large)
+      assert.ok((await client.range(key))[0]?.value === value, `${key} is there`);
+    assert.deepEqual(await client.range('later'), []);
+  });
+}
+
+/** Waits until the members of before end. From then on it is the new ones that speak to the store. */
+async function untilReplaced(side: Side, before: KubeObject[]): Promise<void> {
+  const { until, pods } = side.cluster;
+  const isLeft = (pod: KubeObject) => uidsOf(before).includes(pod.metadata.uid) && !isGoing(pod);
+  await until('the members of before end', () => !pods().some(isLeft));
+  cutSoon(side);
+}
+
+/** It serves what the backup has, and keeps what is written from now on. */
+async function assertBack(side: Side, backup: string): Promise<void> {
+  const { cluster, life } = side;
+  await cluster.rests(life.members);
+  await assertHas(cluster, side, backup);
+  await cluster.renewWriter('', async () => undefined);
+  await withClient(cluster, (client) => client.put('later', 'than all backups'));
+  await cluster.servesAll();
+}
+
+/** The files of a backup that have its data. */
+async function filesOf({ files }: Side, backup: string): Promise<string[]> {
+  const folder = join(dirname(files), String(statusOf(await requestOf('backups', backup))['location']));
+  return (await readdir(folder)).filter((name) => /\.r?db/.test(name)).map((name) => join(folder, name));
+}
+
+const without = ({ name }: Side, victim: keyof typeof kills) => `${name}-without-${victim}`;
+
+describe('a worker, the pod and the store are killed in the middle', {
+  skip: sides[0]?.skip ?? false,
+}, () => {
+  const chapter = storyteller();
+
+  chapter('there are clusters with data', async () => {
+    const secrets = { store: sides[0]?.credentials, key: { key: await generateX25519Identity() } };
+    for (const [name, stringData] of Object.entries(secrets))
+      await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData });
+    await each(async ({ cluster, life }) => {
+      await cluster.apply(life.spec);
+      await cluster.rests(life.members);
+      await withClient(cluster, async (client) => {
+        for (const [key, value] of large) await client.put(key, value);
+      });
+    });
   });
 
-  for (const what of Object.keys(interruptions))
-    test(`the ${what} is killed, and nothing is missing in the end`, async () => {
-      const name = `without-${what}`;
-      const s3 = { bucket: 'backups', endpoint, forcePathStyle: true, secret: 'store' };
-      const cluster = { kind: 'EtcdCluster', name: 'kept' };
-      const backup = { cluster, to: { s3 }, ...(what === 'worker' && { encryption: { secret: 'key' } }) };
-      await interrupt(what, () => own('Backup', name, backup), `${name}-backup-1`);
-      await until('the backup is complete', () => isComplete('backups', name), limitMs);
-      if (backup.encryption) assert.ok(encryptedBytes() > middle, 'the store has it encrypted');
-
-      const restore = { backup: name, cluster: { name, spec: specOf({ size: 1 }) } };
-      await interrupt(what, () => own('Restore', name, restore), `${name}-1`);
-      await until('the way back is complete', () => isComplete('restores', name), limitMs);
-      const [pod] = watched.pods(name);
-      const list = ['etcdctl', 'get', '--prefix', 'large/', '--keys-only'];
-      const keys = await stage.kubectl('exec', pod?.metadata.name ?? '', '-c', 'etcd', '--', ...list);
-      assert.equal(keys.match(/^large/gm)?.length, values);
-      await stage.kubectl('delete', 'etcd', name, '--wait=false');
+  for (const victim of ['worker', 'pod', 'store'] as const)
+    chapter(`of a backup, which shows how far it is: the ${victim}`, async () => {
+      const isEncrypted = victim === 'pod';
+      await each(async (side) => {
+        const { name, cluster, endpoint, promised } = side;
+        await cluster.servesAll();
+        for (const writer of cluster.writers.values()) promised.set(without(side, victim), writer.remember());
+        cutSoon(side);
+        await own('Backup', without(side, victim), {
+          cluster: { kind: cluster.resource()?.kind, name },
+          to: { s3: { bucket: 'backups', endpoint, forcePathStyle: true, secret: 'store' } },
+          ...(isEncrypted && { encryption: { secret: 'key' } }),
+        });
+      });
+      await untilCut();
+      await each((side) =>
+        side.cluster.until('it tells how much is copied', async () => {
+          const backup = await requestOf('backups', without(side, victim));
+          return /^[\d.]+ MiB.* copied$/.test(conditionOf(backup, 'Complete')?.message ?? '');
+        }),
+      );
+      await kills[victim]((side) => without(side, victim));
+      await mend();
+      await each(async (side) => {
+        const { location } = await completed(side, 'backups', without(side, victim));
+        if (victim === 'pod') assert.doesNotMatch(String(location), /-1$/, 'another attempt has made it');
+        const [file = ''] = await filesOf(side, without(side, victim));
+        assert.equal((await readFile(file)).indexOf('age-encryption.org/v1\n') === 0, isEncrypted);
+      });
     });
+
+  chapter('of a restore into a new cluster', async () => {
+    const again = ({ name }: Side) => `${name}-again`;
+    await each(async (side) => {
+      await withClient(side.cluster, (client) => client.put('later', 'than all backups'));
+      cutSoon(side);
+      const cluster = { name: again(side), spec: side.copy.spec };
+      await own('Restore', `${side.name}-new`, { backup: without(side, 'store'), cluster });
+    });
+    await killAll(again);
+    await each(async (side) => {
+      await completed(side, 'restores', `${side.name}-new`);
+      const copy = watchedLife(seen, again(side), side.life);
+      await copy.rests(side.copy.members);
+      await assertHas(copy, side, without(side, 'store'));
+      await stage.kubectl('delete', copy.kind, copy.name, '--wait=false');
+    });
+  });
+
+  chapter('of a drill', async () => {
+    const drill = ({ name }: Side) => `${name}-drill`;
+    await each(async (side) => {
+      cutSoon(side);
+      await own('Restore', drill(side), {
+        backup: without(side, 'worker'),
+        cluster: { name: drill(side) },
+        drill: true,
+      });
+    });
+    await killAll(drill);
+    await each(async (side) => {
+      const { until, resource, servesAll } = side.cluster;
+      const proof = () => conditionOf(resource(), 'RestoreProven');
+      await until('its backup is tried out', proof);
+      const [, keys] = /was read: (\d+) keys/.exec(proof()?.message ?? '') ?? [];
+      assert.ok(proof()?.status === 'True' && Number(keys) > large.size, proof()?.message);
+      await until('nothing is left of the drill', () => !watched.resource(drill(side)));
+      await servesAll();
+    });
+  });
+
+  chapter('of a restore in place: while the backup is verified, and while new members fetch it', async () => {
+    const back = ({ name }: Side) => `${name}-back`;
+    const before = new Map(sides.map((side) => [side, side.cluster.pods()]));
+    const claims = new Map(sides.map((side) => [side, uidsOf(side.cluster.claims())]));
+    await each(async (side) => {
+      cutSoon(side);
+      await own('Restore', back(side), {
+        backup: without(side, 'pod'),
+        cluster: { name: side.name, replace: true },
+      });
+    });
+    await untilCut();
+    // Nothing is touched so far.
+    await each(({ cluster }) => cluster.servesAll());
+    await killAll(back);
+    await each((side) => untilReplaced(side, before.get(side) ?? []));
+    await killAll(({ name }) => name);
+    await each(async (side) => {
+      await completed(side, 'restores', back(side));
+      await assertBack(side, without(side, 'pod'));
+      const aside = side.cluster.claims().filter(({ metadata }) => metadata.labels?.[labels.keepUntil]);
+      assert.deepEqual(uidsOf(aside), claims.get(side), 'what it had is kept for a while');
+    });
+  });
+
+  chapter('a backup that was damaged is refused before anything is touched', async () => {
+    await each(async (side) => {
+      const { name, cluster } = side;
+      const [backup, pods] = [without(side, 'store'), uidsOf(cluster.pods())];
+      const file = await open((await filesOf(side, backup)).sort().at(-1) ?? '', 'r+');
+      await file.write('damaged', middleBytes).finally(() => file.close());
+      await own('Restore', `${name}-refused`, { backup, cluster: { name, replace: true } });
+      const refusal = async () => conditionOf(await requestOf('restores', `${name}-refused`), 'Complete');
+      await cluster.until('it is refused', async () => (await refusal())?.reason === 'BackupUnfit');
+      assert.match((await refusal())?.message ?? '', /is as it was: .*not what was kept/);
+      await cluster.servesAll();
+      assert.deepEqual(uidsOf(cluster.pods()), pods);
+    });
+  });
+
+  chapter(
+    'of a recovery, in which a person chooses a backup after too much is lost: the worker',
+    async () => {
+      const keyOf = ({ life, name }: Side) => `${life.engine}/${stage.namespace}/${name}`;
+      await each(async (side) => {
+        const { name, cluster } = side;
+        const lost = (await side.needed(cluster.pods())).map(({ metadata }) => metadata.name);
+        assert.equal(lost.length, 2);
+        // kubectl deletes one after the other, and a member that is lost alone is replaced.
+        await cluster.patch({ paused: true });
+        await cluster.until('it is paused', () => watched.decisions(name).at(-1)?.plan?.reason === 'Paused');
+        await stage.kubectl('delete', 'pod,pvc', ...lost, '--force', '--grace-period=0');
+        await cluster.patch({ paused: false });
+        const isStuck = () =>
+          conditionOf(cluster.resource(), 'Blocked')?.status === 'True' &&
+          /no pod and no claim/.test(statusOf(cluster.resource()).blocked?.evidence ?? '') &&
+          conditionOf(cluster.resource(), 'Available')?.status === 'False';
+        await cluster.until('it cannot go on', isStuck);
+        const way = `It loses all since .* ago.\n +quorate recover ${keyOf(side)} --with ${without(side, 'worker')}\n`;
+        assert.match(await quorate(stage, 'recover', keyOf(side)), RegExp(way));
+      });
+      const interrupt = async () => {
+        await each((side) => untilReplaced(side, side.cluster.pods()));
+        await untilCut();
+        await kills.worker();
+        await mend();
+      };
+      const recover = async (side: Side) => {
+        const chosen = ['--with', without(side, 'worker'), '--confirm', side.name];
+        assert.match(await quorate(stage, 'recover', keyOf(side), ...chosen), /has begun with the backup\n$/);
+      };
+      await Promise.all([interrupt(), each(recover)]);
+      await each(async (side) => {
+        await assertBack(side, without(side, 'worker'));
+        await side.cluster.finish();
+      });
+    },
+  );
 });

@@ -12,6 +12,8 @@ export interface Link {
   /** The same as soon as so many more bytes have passed: in the middle of something large. */
   cutAfter(bytes: number): void;
   readonly isCut: boolean;
+  /** All connections end, and what has waited is lost: as when the one at either end dies. */
+  drop(): void;
   /** What has waited goes on its way. */
   mend(): void;
   close(): Promise<void>;
@@ -76,6 +78,10 @@ async function openLink(
     cut,
     cutAfter(bytes) {
       bytesLeft = bytes;
+    },
+    drop() {
+      pairs.clear();
+      for (const socket of open) socket.destroy();
     },
     mend() {
       isCut = false;
