@@ -108,6 +108,8 @@ export interface Template {
   tls?: MemberTls | undefined;
   /** The spec asks for no TLS, and applications are told so as soon as all members take them without: before these turn, and not after. */
   leavesTls?: boolean;
+  /** Members take clients with and without TLS while they turn. Applications are told to come with it only while all members have it. */
+  tellsTlsLast?: boolean;
   /** Quorate itself makes their certificate. `domain`: that of the Kubernetes cluster, e.g. "cluster.local". */
   issuesFor?: { domain: string } | undefined;
   /** Clients reach members that Kubernetes does not find ready, too. */

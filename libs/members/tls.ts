@@ -63,12 +63,15 @@ export function clientFiles(
 }
 
 /** The same for applications, which find it in their Secret. */
-export const toldFiles = (
+export function toldFiles(
   pods: Pick<PodFact, 'name' | 'tls'>[],
   begin: CertificateFiles | undefined,
-  { leavesTls }: Pick<Template, 'leavesTls'>,
-): CertificateFiles | undefined =>
-  leavesTls && !pods.some(({ tls: has }) => has?.members?.isOnly) ? undefined : clientFiles(pods, begin);
+  { leavesTls, tellsTlsLast }: Pick<Template, 'leavesTls' | 'tellsTlsLast'>,
+): CertificateFiles | undefined {
+  if (leavesTls && !pods.some(({ tls: has }) => has?.members?.isOnly)) return undefined;
+  if (tellsTlsLast && !pods.every(({ tls: has }) => has?.clients)) return undefined;
+  return clientFiles(pods, begin);
+}
 
 /** On a pod, as JSON. */
 export const tlsAnnotation = 'quorate.io/tls';

@@ -41,9 +41,10 @@ function template(spec: MongodbSpec): Template {
     ports: { client: clientPort },
     user: 'app',
     database: 'app',
-    // Without it, some clients speak to one member alone.
-    options: `replicaSet=${setName}`,
+    // Without the first, 4.4 confirms what only one member has. Without the second, some clients speak to one member alone.
+    options: `w=majority&replicaSet=${setName}`,
     tlsOption: 'tls=true',
+    tellsTlsLast: true,
     ...claimFor(storage),
     config: { path: 'spec.config', text: configText(config) },
     paths: ownPaths,
