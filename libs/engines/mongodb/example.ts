@@ -14,5 +14,9 @@ export const example: Example = {
       'Take a member away with its disk, and watch another one take its place:',
       'kubectl delete pod/example-mongodb-1 pvc/example-mongodb-1 --wait=false && npx quorate status --watch',
     ],
+    [
+      'Write, and read, with the URI that applications are given:',
+      `kubectl get secret example-mongodb-app -o jsonpath='{.data.uri}' | base64 --decode | kubectl exec -i example-mongodb-2 -- sh -c 'uri=$(cat); echo "$1" | mongoimport --quiet -c greetings "$uri" && mongoexport --quiet -c greetings "$uri"' mongo '{"text": "hello"}'`,
+    ],
   ],
 };
