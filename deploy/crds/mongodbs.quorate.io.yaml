@@ -40,9 +40,9 @@ spec:
               properties:
                 version:
                   default: 8.0.23
-                  description: 'The version of MongoDB, e.g. "8.0.23": the tag of the image.'
+                  description: 'The version of MongoDB, e.g. "8.0.23": the tag of the image. The oldest is 4.4.2.'
                   type: string
-                  pattern: ^([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
+                  pattern: ^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$
                 featureCompatibilityVersion:
                   description: The version whose features the members use, e.g. "7.0". As long as it stays, you can go back to
                     that version. If absent, it is raised as soon as all members run a newer one.

@@ -1,5 +1,6 @@
 import { untilNamed } from '../../members/own-name.ts';
 import { refuseEmpty } from '../../members/told-voters.ts';
+import { quiesceSetting } from './settings.ts';
 
 /** How the process of a member is started, and how it gets a backup: shell scripts, which any image of MongoDB can run. */
 
@@ -32,6 +33,8 @@ mkdir -p db
 rm -f key
 printf %s "$KEY" >key
 printf %s "$SETTINGS" >mongod.conf
+# 4.4 ends at once, and refuses this setting. Only the image can tell: in an upgrade, all members are given the same settings.
+case $(mongod --version) in 'db version v4.'*) sed -i 's/"${quiesceSetting}":[^,]*,//' mongod.conf ;; esac
 for part in crt key; do
   [ ! -e ${tlsFolder}/tls.$part ] || { cat ${tlsFolder}/tls.$part; echo; }
 done >tls.pem

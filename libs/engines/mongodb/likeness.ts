@@ -28,7 +28,7 @@ const patienceTicks = 6;
 
 export interface MongodbLikeness extends FamiliarLikeness<MongodbSaid> {
   connect: Connect;
-  /** Confirmed writes that a member lacks which confirms others. */
+  /** Confirmed writes that a member lacks which confirms others, and votes of members without data. */
   violations(): string[];
   /** All have started again before DNS knew their hosts. */
   startWithoutNames(): void;
@@ -51,7 +51,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
   const up = () => [...servers.values()].filter(({ process }) => process.frozenTicks === 0);
   const selfIn = ({ process, data, isApart }: Server) =>
     isApart ? undefined : data.config?.members.find((member) => nameOf(member.host) === process.name);
-  const votersOf = ({ members }: Config) => members.filter(({ votes, isNew }) => votes && !isNew);
+  const votersOf = ({ members }: Config) => members.filter(({ votes }) => votes);
   /** Of those that vote in this config, the ones that run. */
   const votersUp = (config: Config) =>
     up().filter(
@@ -88,7 +88,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
   function stand(candidate: Server): boolean {
     const { config, votedIn } = candidate.data;
     const self = selfIn(candidate);
-    if (!config || !self?.votes || self.isNew || votedIn < 0 || candidate.data.isStale) return false;
+    if (!config || !self?.votes || votedIn < 0 || candidate.data.isStale) return false;
     const voters = votersUp(config);
     const term = Math.max(...voters.map(({ data }) => data.votedIn), config.term) + 1;
     const votes = voters.filter((each) => !isBehind(candidate, each));
@@ -219,7 +219,8 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
         if (!wanted) return false;
         const members = wanted.map((member) => {
           const before = config.members.find(({ host }) => host === member.host);
-          const isNew = member.votes && (!before?.votes || before.isNew);
+          const isNew = !before || before.isNew;
+          if (isNew && member.votes) violations.push(`${nameOf(member.host)} votes before it has the data`);
           return { ...member, ...(isNew && { isNew }) };
         });
         data.config = {

@@ -3,7 +3,7 @@ import { memberHost, memberNumber } from '../../members/names.ts';
 import { deleteClaim, deletePod } from '../../members/steps/plan.ts';
 import type { Living, Member, World } from './group.ts';
 import { clientPort } from './ports.ts';
-import type { Join, Named, Place, SetFeatures, SetPassword, StepUp } from './steps.ts';
+import type { GiveVote, Join, Named, Place, SetFeatures, SetPassword, StepUp } from './steps.ts';
 
 /** Makes the steps of a plan that are about the replica set. Pure. */
 
@@ -30,9 +30,11 @@ export function leave(world: World, primary: Living, name: string, why: string):
   return { step: 'leave', subject: name, why, args };
 }
 
-export const giveVote = (primary: Living, why: string): Step => ({
-  ...{ step: 'giveVote', why, args: placeOf(primary) },
-});
+export function giveVote(world: World, primary: Living, member: Living, why: string): Step {
+  const { name, number } = member;
+  const args: GiveVote = { ...placeOf(primary), host: hostOf(world, number), memberIp: placeOf(member).ip };
+  return { step: 'giveVote', subject: name, why, args };
+}
 
 export function goOnAlone(world: World, member: Living, why: string): Step {
   const args: Named = { ...placeOf(member), host: hostOf(world, member.number) };

@@ -18,9 +18,10 @@ const reserved = /^(app|admin|config|local)$/;
 const fields = z.object({
   version: z
     .string()
-    .regex(/^([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
+    // Before 4.4.2 there is no command "hello".
+    .regex(/^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$/)
     .default('8.0.23')
-    .describe('The version of MongoDB, e.g. "8.0.23": the tag of the image.'),
+    .describe('The version of MongoDB, e.g. "8.0.23": the tag of the image. The oldest is 4.4.2.'),
   featureCompatibilityVersion: z
     .string()
     .regex(/^[0-9]+\.[0-9]+$/)

@@ -101,12 +101,12 @@ const runbook: Situation<World>[] = [
   ...standing([returning, majorityLost, electing, memberGone, passwordSet, correctingDown, versionProven]),
   ...standing([votersNoted]),
   ...standing([
+    voting,
     staleReplaced,
     leaving,
     growing,
     joining,
     waiting,
-    voting,
     configTaken,
     passwordChanging,
     usersChanged,

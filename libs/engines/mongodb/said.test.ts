@@ -5,10 +5,25 @@ import { canRun, isNewer, wantedFeatures } from './said.ts';
 import { configText } from './settings.ts';
 
 test('a version runs with data of its own major version, and of the one before', () => {
-  const can = ['8.0.23 8.0', '8.0.23 7.0', '8.2.1 8.0', '8.2.1 8.2', '7.0.34 6.0', '5.0.4 4.4'];
-  const cannot = ['8.0.23 6.0', '8.0.23 8.2', '8.2.1 7.0', '7.0.34 8.0', '5.0.4 4.2'];
+  const can = ['8.0.23 8.0', '8.0.23 7.0', '8.2.1 8.0', '8.2.1 8.2', '7.0.34 6.0', '5.0.4 4.4', '4.4.2 4.4'];
+  const cannot = [
+    '8.0.23 6.0',
+    '8.0.23 8.2',
+    '8.2.1 7.0',
+    '7.0.34 8.0',
+    '5.0.4 4.2',
+    '6.0.16 4.4',
+    '4.4.2 5.0',
+    '4.4.2 4.0',
+  ];
   const runs = (text: string) => canRun(...(text.split(' ') as [string, string]));
   assert.deepEqual([...can, ...cannot].filter(runs), can);
+});
+
+test('the oldest version is 4.4.2', () => {
+  const versions = ['4.2.15', '4.4.1', '4.4.2', '4.4.29-focal', '5.0.3', '10.0.0'];
+  const taken = versions.filter((version) => mongodbSpec.safeParse({ version }).success);
+  assert.deepEqual(taken, versions.slice(2));
 });
 
 test('features are raised with the version, and taken back only on the word of a person', () => {

@@ -60,7 +60,8 @@ export const isNewer = (one: SetFact, other: SetFact): boolean =>
  */
 export function canRun(version: string, features: string): boolean {
   const { major, minor } = partsOf(version);
-  const oldest = minor > 0 ? [major, 0] : major === 5 ? [4, 4] : [major - 1, 0];
+  const oldest =
+    major === 4 ? [4, minor - 2] : minor > 0 ? [major, 0] : major === 5 ? [4, 4] : [major - 1, 0];
   const has = partsOf(features);
   return isAtLeast(has, oldest) && !isAtLeast(has, [major, minor + 1]);
 }

@@ -11,6 +11,7 @@ const own =
 
 /** A restart in order lets clients move on for so long, in milliseconds, before it ends their connections. */
 const quiesceMs = 1000;
+export const quiesceSetting = 'shutdownTimeoutMillisForSignaledShutdown';
 
 export function checkSettings(settings: Settings, context: z.RefinementCtx): void {
   for (const [path, value] of pathsOf(settings)) {
@@ -36,7 +37,7 @@ const pathsOf = (settings: Settings, above: string[] = []): [path: string[], val
 /** As mongod.conf has them: it is YAML, so JSON will do. */
 export function configText({ setParameter, ...settings }: Settings = {}): string {
   const parameters = {
-    shutdownTimeoutMillisForSignaledShutdown: quiesceMs,
+    [quiesceSetting]: quiesceMs,
     // By default a member whose disk does not answer goes on leading.
     watchdogPeriodSeconds: 60,
     ...(setParameter as Settings | undefined),

@@ -34,6 +34,11 @@ export interface Join extends Named {
   id: number;
 }
 
+export interface GiveVote extends Named {
+  /** Where the member is spoken to that gets the vote. */
+  memberIp: string;
+}
+
 export interface SetFeatures extends Place {
   version: string;
 }
@@ -99,7 +104,7 @@ export function mongodbSteps(
     join: ({ host, id, ...place }: Join, context) =>
       at(place, context, async (primary) => {
         const hasJoined = await primary.reconfigure((members) =>
-          members.some(isAt(host)) ? undefined : [...members, { id, host, votes: votesLeft(members) }],
+          members.some(isAt(host)) ? undefined : [...members, { id, host, votes: false }],
         );
         return hasJoined ? done : { outcome: 'nothing', detail: 'it is a member already' };
       }),
@@ -114,20 +119,27 @@ export function mongodbSteps(
         return hasLeft ? done : { outcome: 'nothing', detail: 'it is no member any more' };
       }),
 
-    giveVote: (place: Place, context) =>
-      at(place, context, async (primary) => {
-        const hasVote = await primary.reconfigure((members) => {
-          const next = votesLeft(members) ? members.find(({ votes }) => !votes) : undefined;
-          return next && members.map((each) => (each === next ? { ...each, votes: true } : each));
+    giveVote: ({ host, memberIp, ...place }: GiveVote, context) =>
+      at({ ip: memberIp }, context, async (member) => {
+        const { state, isCurrent } = await member.look();
+        if (!isCurrent) return moved(`it is ${state} by now, and lacks data`);
+        return at(place, context, async (primary) => {
+          const hasVote = await primary.reconfigure((members) => {
+            const next = members.filter(isAt(host)).find(({ votes }) => !votes && votesLeft(members));
+            return next && members.map((each) => (each === next ? { ...each, votes: true } : each));
+          });
+          return hasVote ? done : { outcome: 'nothing', detail: 'it votes already, or no vote is left' };
         });
-        return hasVote ? done : { outcome: 'nothing', detail: 'it gets its vote by itself' };
       }),
 
     goOnAlone: ({ host, ...place }: Named, context) =>
       at(place, context, async (member) => {
         const { primary } = await member.look();
         if (primary !== null) return moved(`${primary} leads by now`);
-        await member.reconfigure((members) => members.filter(isAt(host)), true);
+        // It may have had no vote yet.
+        const alone = (members: SetMember[]) =>
+          members.filter(isAt(host)).map((each) => ({ ...each, votes: true }));
+        await member.reconfigure(alone, true);
         return done;
       }),
 

@@ -193,7 +193,7 @@ export const growing: Situation<World> = {
   },
 };
 
-/** When all that are members have their data, the next one joins. */
+/** When all that are members have their data, the next one joins, without a vote. */
 export const joining: Situation<World> = {
   reason: 'Joining',
   decide(world) {
@@ -209,14 +209,21 @@ export const joining: Situation<World> = {
   },
 };
 
-/** Whoever has joined votes as soon as it has its data; of more than can vote, one takes the place of one that has left. */
+/**
+ * Whoever has joined votes as soon as it has its data; of more than can vote, one takes the place of one that has left. MongoDB could
+ * hold a vote back by itself, but not in 4.4, and it would not tell whose.
+ */
 export const voting: Situation<World> = {
   reason: 'Voting',
-  decide({ set, members, primary }) {
-    const most = Math.min(mostVoters, members.length);
-    if (!primary || !set || set.voters.length >= most) return undefined;
-    const why = `${set.voters.length} members vote, and ${most} can`;
-    return { message: why, steps: [giveVote(primary, why)], requeueAfterMs: 1000 };
+  decide(world) {
+    const { set, members, primary } = world;
+    if (!primary || !set || set.voters.length >= mostVoters) return undefined;
+    const next = members
+      .filter(isLiving)
+      .find(({ name, said, pod }) => set.others.includes(name) && said.isCurrent && !pod.deleting);
+    if (!next) return undefined;
+    const why = `${next.name}: has the data, and votes from now on`;
+    return { message: why, steps: [giveVote(world, primary, next, why)], requeueAfterMs: 200 };
   },
 };
 
