@@ -64,7 +64,7 @@ const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file
  * They compare a forecast with what is done then, or are about what databases do with their data. Nothing of that is a matter of Kubernetes,
  * so there they run where they are named.
  */
-const sandboxOnly = ['plan', 'moment', 'major-version', 'mysql-settings', 'waves', 'kafka'];
+const sandboxOnly = ['plan', 'moment', 'major-version', 'mysql-settings', 'waves', 'kafka', 'mongodb'];
 
 async function runWanted(
   files: string[],

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { basename } from 'node:path';
 import { after } from 'node:test';
 import type { StandingBlock } from '../../libs/engine/blocked.ts';
+import type { Servers } from '../../libs/engine/servers.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { until } from '../wait.ts';
 import { type Bench, readBench } from './bench/bench.ts';
@@ -30,11 +31,15 @@ export interface Stage extends Omit<Place, 'kubectl' | 'end'> {
 /**
  * Opens a stage for the tests of this file, and a watch of all that happens on it; both end after the last test.
  * What it is on is said by the environment (`readBench`). A file that `killsServices` gets a sandbox of its own in place
- * of the shared one.
+ * of the shared one. So does one that needs `more` servers than that has.
  */
-export async function openStage({ killsServices = false } = {}): Promise<{ stage: Stage; watched: Watched }> {
+export async function openStage({
+  killsServices = false,
+  more = [] as Servers[],
+} = {}): Promise<{ stage: Stage; watched: Watched }> {
   const shared = readBench();
-  const stage = await startStage(killsServices && shared?.kubernetes === 'sandbox' ? undefined : shared);
+  const isOwn = (killsServices || more.length > 0) && shared?.kubernetes === 'sandbox';
+  const stage = await startStage(isOwn ? undefined : shared, more);
   const watched = watch(stage);
   after(async () => {
     await watched.stop();
@@ -47,9 +52,9 @@ export async function openStage({ killsServices = false } = {}): Promise<{ stage
   return { stage, watched };
 }
 
-async function startStage(bench: Bench | undefined): Promise<Stage> {
+async function startStage(bench: Bench | undefined, more: Servers[]): Promise<Stage> {
   const file = basename(process.argv[1] ?? 'test').replace(/\.test\.ts$/, '');
-  const place = await startPlace(bench, `e2e-${file}-${randomBytes(2).toString('hex')}`);
+  const place = await startPlace(bench, `e2e-${file}-${randomBytes(2).toString('hex')}`, more);
   try {
     await untilServed(place);
   } catch (error) {

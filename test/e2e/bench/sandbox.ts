@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Servers } from '../../../libs/engine/servers.ts';
 import { servers as cassandra } from '../../../libs/engines/cassandra/servers.ts';
 import { servers as etcd } from '../../../libs/engines/etcd/servers.ts';
 import { servers as kafka } from '../../../libs/engines/kafka/servers.ts';
@@ -22,8 +23,8 @@ export interface Sandbox {
   stop(): Promise<void>;
 }
 
-/** Starts a sandbox and Quorate for it on this machine. It offers each database in two versions, to upgrade. */
-export async function startSandbox(): Promise<Sandbox> {
+/** Starts a sandbox and Quorate for it on this machine. It offers each database in two versions, to upgrade, and `more`. */
+export async function startSandbox(more: Servers[] = []): Promise<Sandbox> {
   const { paths, missing } = await findPrograms(programsNeeded({ kube: false, nats: false, redis: false }));
   if (missing.length > 0)
     throw new Error(`missing programs: ${missing.join(', ')}; "npm test" installs them`);
@@ -36,7 +37,18 @@ export async function startSandbox(): Promise<Sandbox> {
       programs: paths,
       // With ports for metrics, which are searched for secrets.
       environment: { ...environment, QUORATE_HTTP_PORT: '0' },
-      images: await everyImage([etcd, redis, postgres, mysql, mongodb, zookeeper, kafka, cassandra, nats]),
+      images: await everyImage([
+        etcd,
+        redis,
+        postgres,
+        mysql,
+        mongodb,
+        zookeeper,
+        kafka,
+        cassandra,
+        nats,
+        ...more,
+      ]),
     });
     return {
       bench: benchOf(stack),

@@ -1,6 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Servers } from '../../../libs/engine/servers.ts';
 import { olderVersion } from '../../etcd-versions.ts';
 import { until } from '../../wait.ts';
 import { agentNode } from './agent.ts';
@@ -28,22 +29,26 @@ export interface Place {
 
 type Ends = (() => Promise<unknown>)[];
 
-/** Makes a namespace on the bench, or on a sandbox of its own. Leaves nothing behind where it fails. */
-export async function startPlace(given: Bench | undefined, namespace: string): Promise<Place> {
+/** Makes a namespace on the bench, or on a sandbox of its own with `more` servers. Leaves nothing behind where it fails. */
+export async function startPlace(
+  given: Bench | undefined,
+  namespace: string,
+  more: Servers[] = [],
+): Promise<Place> {
   const ends: Ends = [];
   const end = async () => {
     for (const each of ends.splice(0).reverse()) await each();
   };
   try {
-    return { ...(await enter(given ?? (await startOwn(ends)), namespace, ends)), end };
+    return { ...(await enter(given ?? (await startOwn(ends, more)), namespace, ends)), end };
   } catch (error) {
     await end();
     throw error;
   }
 }
 
-async function startOwn(ends: Ends): Promise<Bench> {
-  const { bench, stop } = await startSandbox();
+async function startOwn(ends: Ends, more: Servers[]): Promise<Bench> {
+  const { bench, stop } = await startSandbox(more);
   ends.push(stop);
   return bench;
 }
