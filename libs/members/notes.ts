@@ -63,6 +63,8 @@ const notesSchema = z.object({
       late: z.array(z.string()).optional(),
     })
     .optional(),
+  /** Members older than the one of this number drop what they have given away, in their order. Those up to `done` have. */
+  cleanup: z.object({ after: z.number().int(), done: z.number().int() }).optional(),
   /** Who was told to give its part of the data to the others. */
   leaving: z.string().optional(),
   /** Where a database elects nobody: whom Quorate lets lead. */

@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { until } from '../../../test/wait.ts';
 import { begin, commandFile, dataFolder, ports, tlsFolder, tlsPair } from './begin.ts';
+import { leaveMark } from './progress.ts';
 
 /** An address of this machine that no pod of a sandbox has. */
 const host = '127.94.2.2';
@@ -50,9 +51,9 @@ test('a member whose disk is full when its certificate is renewed keeps the old 
     words += chunk;
   });
   await until('it finds no room for the new certificate', () => words.includes('No space left'));
-  write(commandFile, 'cleanup');
+  write(commandFile, 'flush');
   const told = () => existsSync(here('/told')) && readFileSync(here('/told'), 'utf8');
-  await until('it does what it is told to', () => told() && `${told()}`.includes('cleanup'), 10_000);
+  await until('it does what it is told to', () => told() && `${told()}`.includes('flush'), 10_000);
   assert.equal(readFileSync(here(tlsPair), 'utf8'), 'key\nfirst certificate\n');
 
   // Others may have been told meanwhile who may come.
@@ -65,6 +66,13 @@ test('a member whose disk is full when its certificate is renewed keeps the old 
     () => `${told()}`.includes('repair -full system_auth'),
     10_000,
   );
+
+  // The first try fails, and leaves no mark.
+  const failsOnce = `[ "$1" != cleanup ] || ! mkdir ${here('/failed')}`;
+  program('nodetool', `echo "$@" >>${here('/told')}; ${failsOnce}`);
+  write(commandFile, 'cleanup 1000004');
+  await until('it leaves its mark', () => `${told()}`.includes(`${leaveMark} 1000004`), 10_000);
+  assert.match(`${told()}`, RegExp(`^cleanup\ncleanup\n${leaveMark} `, 'm'));
 
   // Keyspaces may have come meanwhile.
   write(commandFile, 'repair -full -pr');

@@ -1,4 +1,5 @@
 import { commandFolder, commandName } from '../../members/objects/pod.ts';
+import { leaveMark } from './progress.ts';
 
 /** How the process of a member is started: a shell script for the official image of Cassandra. */
 
@@ -99,6 +100,11 @@ tell() {
   return 1
 }
 
+# Quorate reads the mark. The next start forgets it, and so does the folder conf.
+clean() {
+  if tell cleanup && tell ${leaveMark} "$2"; then echo "$*" >conf/cleaned; else sleep 20; fi
+}
+
 answers() {
   (exec 3<>"/dev/tcp/$POD_IP/${ports.client}") 2>/dev/null
 }
@@ -111,7 +117,7 @@ obey() {
   set +e
   # Else nodetool takes as much as the server.
   unset MAX_HEAP_SIZE HEAP_NEWSIZE
-  turns=0 repairs=0 repair= missed='repair -full system_auth'
+  turns=0 repairs=0 repair= cleanup= missed='repair -full system_auth'
   [ ! -e replaces ] || missed='repair -full'
   # Only once: where somebody empties the volume of a running member, it has to be seen at the next start.
   begun=
@@ -128,6 +134,13 @@ obey() {
         if ! kill -0 $repair 2>/dev/null; then
           (if tell $command; then sleep 3600; else sleep 600; fi) &
           repair=$!
+        fi
+        command=
+        ;;
+      cleanup*)
+        if [ "$command" != "$(cat conf/cleaned 2>/dev/null)" ] && ! kill -0 $cleanup 2>/dev/null && answers; then
+          clean $command &
+          cleanup=$!
         fi
         command=
         ;;

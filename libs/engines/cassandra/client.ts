@@ -4,6 +4,7 @@ import type { AccessKeeper } from '../../members/steps/access.ts';
 import { accessKeeper, endFirstUser, firstUser, isGuarded, makeOwnUser, ownUser, usersIn } from './access.ts';
 import { ports } from './begin.ts';
 import { cassandraError, isCassandraError } from './errors.ts';
+import { cleanupIn, repairPercent, streamsIn } from './progress.ts';
 import type { MemberFact } from './said.ts';
 import { inetOf, type Login, mapOf, openSession, type Session, textOf, timeOf, uuidOf } from './session.ts';
 
@@ -70,11 +71,16 @@ async function factOf(session: Session): Promise<MemberFact> {
     peers: Object.fromEntries(known.map((each) => [each.id, each.ip])),
     racks: Object.fromEntries(known.map((each) => [each.id, each.rack])),
     ...(isGuarded(access?.copies ?? 0) && { users: await usersIn(session) }),
-    repaired: await repairedIn(
+    ...(await repairsIn(
       session,
       copied.flatMap(({ keyspace, copies }) => (copies > 1 ? keyspace : [])),
-    ),
-    ...(ofUsers[0] && { mostCopied: ofUsers[0] }),
+    )),
+    ...(ofUsers[0] && {
+      mostCopied: ofUsers[0],
+      fewestCopies: Math.min(...ofUsers.map(({ copies }) => copies)),
+    }),
+    ...(await streamsIn(session)),
+    ...(await cleanupIn(session)),
   };
 }
 
@@ -85,7 +91,11 @@ export const ownKeyspace =
 /** What it has is of use for some days alone, so `nodetool repair` leaves it out. */
 const leftOut = 'system_distributed';
 
-async function repairedIn({ query }: Session, copied: string[]): Promise<Record<string, number>> {
+async function repairsIn(
+  session: Session,
+  copied: string[],
+): Promise<Pick<MemberFact, 'repaired' | 'repairing'>> {
+  const { query } = session;
   // Of one without tables it says that it has failed.
   const withTables = (await query('SELECT DISTINCT keyspace_name FROM system_schema.tables')).map(([name]) =>
     textOf(name),
@@ -97,12 +107,15 @@ async function repairedIn({ query }: Session, copied: string[]): Promise<Record<
   const began = repairs
     .filter(([, , isOver, failure, isWhole]) => isOver?.[0] === 1 && !failure && isWhole?.[0] === 1)
     .map(([keyspace, id]) => [textOf(keyspace), timeOf(id)] as const);
-  return Object.fromEntries(
+  const repaired = Object.fromEntries(
     keyspaces.map((keyspace) => {
       const times = began.flatMap(([name, ms]) => (name === keyspace ? ms : []));
       return [keyspace, Math.max(0, ...times)];
     }),
   );
+  const [name, id] = repairs.find(([its, , isOver]) => !isOver?.[0] && !ownKeyspace.test(textOf(its))) ?? [];
+  if (!id) return { repaired };
+  return { repaired, repairing: { keyspace: textOf(name), percent: await repairPercent(session, id) } };
 }
 
 /** For one data center: `{class: …, replication_factor: 3}`, or `{class: …, dc1: 3}`. Of `3/1` the first are whole copies. */

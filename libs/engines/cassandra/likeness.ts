@@ -4,6 +4,7 @@ import type { Disk, Process } from '../../members/simulate/node.ts';
 import { minorOf } from '../../members/versions.ts';
 import type { Connect } from './client.ts';
 import { cassandraError } from './errors.ts';
+import { markOf } from './progress.ts';
 import type { CassandraSaid } from './said.ts';
 import { isHeard, modeIn } from './tls.ts';
 
@@ -26,6 +27,7 @@ interface Data {
   /** What it compares with others now, and since when. */
   repair?: { ticks: number; keyspaces: string[] };
   repaired?: Record<string, number>;
+  cleanedAfter?: number;
 }
 
 interface Server {
@@ -174,6 +176,7 @@ export function cassandraLikeness(
     repair(data, process.told);
     if (!areAlike()) return;
     const [what, id = ''] = process.told?.split(' ') ?? [];
+    if (what === 'cleanup') data.cleanedAfter = Number(id) - markOf(0);
     if (what === 'decommission' && data.state === 'joined' && areAllUp() && ring.size > 1) {
       const before = [...ring.keys()];
       ring.delete(data.id);
@@ -232,6 +235,7 @@ export function cassandraLikeness(
       } satisfies Data;
       const data = dataOf(process.disk) as Data;
       if (replaces) data.replaces = replaces;
+      delete data.cleanedAfter;
       if ((racks.get(data.id) ?? rack) !== rack) violations.push(`${process.name} begins in another rack`);
       racks.set(data.id, rack);
       if (data.state === 'left') return 'This node was decommissioned and will not rejoin the ring';
@@ -273,12 +277,13 @@ export function cassandraLikeness(
       };
       return {
         async look() {
-          const { id, users, repaired = {} } = await at();
+          const { id, users, repaired = {}, cleanedAfter } = await at();
           const peers = [...ring].filter(([other]) => other !== id).sort(([a], [b]) => (a < b ? -1 : 1));
           return {
             ...{ id, version: '5.0.9', peers: Object.fromEntries(peers) },
             racks: Object.fromEntries(peers.map(([other]) => [other, racks.get(other) ?? ''])),
             ...(users && { users: { ...users } }),
+            ...{ fewestCopies: copies, ...(cleanedAfter && { cleanedAfter }) },
             repaired: Object.fromEntries(keyspaces.map((name) => [name, repaired[name] ?? 0])),
           };
         },

@@ -65,8 +65,9 @@ test('a member that gets another pod meanwhile begins again, and a person can se
   await story.settle();
   story.edit({ repairEvery: 0 });
   story.skip(30 * dayMs);
-  const { reason, dueAtMs } = await story.pass();
-  assert.deepEqual([reason, dueAtMs], ['Healthy', undefined]);
+  const plan = await story.pass();
+  assert.deepEqual([plan.reason, plan.dueAtMs], ['Healthy', undefined]);
+  assert.equal(repairedIn(plan)?.reason, 'NotScheduled');
 });
 
 test('a keyspace that comes while a member is repaired is repaired, too', async () => {
@@ -100,7 +101,15 @@ test('members are repaired while one of them cannot leave', async () => {
   const { blocked } = await story.until('it says why', ({ reason }) => reason === 'Leaving');
   assert.match(blocked?.evidence ?? '', /3 copies/);
   story.skip(3 * dayMs);
-  const plan = await story.until('one is repaired', (each) => repairedIn(each)?.status === 'True');
+  const plan = await story.until('one is repaired', (each) => repairedIn(each)?.reason === 'InTurn');
   assert.equal(plan.reason, 'Leaving');
   assert.match(repairedIn(plan)?.message ?? '', /example-1/);
+});
+
+test('a repair out of turn, as that of a successor, tells how far it is', async () => {
+  const repairing = { keyspace: 'shop', percent: 40 };
+  const { story } = await begin({ members: 1, repairEvery: 0 }, { repairing });
+  const plan = await story.pass();
+  assert.equal(repairedIn(plan)?.message, 'example-1: 40% of keyspace shop');
+  assert.ok(plan.requeueAfterMs, 'no event tells of its end');
 });

@@ -54,6 +54,18 @@ export function isRackOverfull(world: AnyWorld, name: string): boolean {
   return balanceOf(world).surplus.some((number) => groupOf(world, number) === rack);
 }
 
+const mebibyte = 2 ** 20;
+
+/** How far the data is that moves because the ring changes, as the end of a sentence. Whole percents keep writes of the status few. */
+export function sentSoFar({ members }: Ring): string {
+  const all = members.flatMap(({ said }) => said.streams ?? []);
+  const streams = all.filter(({ id }) => all.some((other) => other.id === id && !other.isOver));
+  const sum = (field: 'bytes' | 'sentBytes') => streams.reduce((total, each) => total + each[field], 0);
+  if (sum('bytes') === 0) return '';
+  const percent = Math.min(100, Math.floor((100 * sum('sentBytes')) / sum('bytes')));
+  return `: ${percent}% of ${Math.ceil(sum('bytes') / mebibyte)} MiB are sent`;
+}
+
 export function ringOf(world: AnyWorld<CassandraSpec, CassandraSaid>): Ring {
   const { facts, pods, notes, template } = world;
   const members = pods.flatMap((pod): Member[] => {

@@ -33,6 +33,7 @@ import { ringOf, type World } from './ring.ts';
 import { cassandraRules } from './rules.ts';
 import type { CassandraSaid } from './said.ts';
 import { guarding, passwordSet, usersChanged } from './situations/access.ts';
+import { cleaningUp } from './situations/cleanups.ts';
 import {
   allLost,
   correcting,
@@ -41,7 +42,7 @@ import {
   placeTaken,
   returning,
 } from './situations/losses.ts';
-import { growing, leaving, left, ringNoted } from './situations/members.ts';
+import { growing, joining, leaving, left, ringNoted } from './situations/members.ts';
 import { repaired, repairing, wellUntilRepair } from './situations/repairs.ts';
 import { withTls } from './tls.ts';
 
@@ -60,19 +61,23 @@ const runbook: Situation<World>[] = [
     specCorrected,
   ],
   ...[diskGone, claimMissing, podFinished, guarding, forming],
-  ...standing([returning, allLost, ringNoted, left, joinerHeldUp, placeTaken, correcting, waiting]),
+  ...standing([returning, allLost, ringNoted, left, joinerHeldUp, placeTaken, correcting, joining, waiting]),
   ...standing([passwordSet, configTaken, passwordChanging, usersChanged]),
   ...standing([
     versionProven,
     placeGivenUp,
     growing,
     renewing,
+    cleaningUp,
     leaving,
     announced,
     repairing,
     wellUntilRepair,
   ]),
 ];
+
+/** The condition `Scaling` tells how far these are. */
+const moving = [joining, cleaningUp, left, placeGivenUp].map(({ reason }) => reason);
 
 /** Keyspaces usually have three copies of all data, and clients need most of them. */
 const mostOfCopies = 2;
@@ -88,7 +93,10 @@ export const plan = planBy<CassandraSpec, CassandraSaid, World>({
     // More may be asked for, and join for hours, while all that are there serve.
     const needed = () => Math.max(least, neededOf(rules, wantedNames(world).length));
     const formed = Object.keys(notes?.places ?? {}).length >= least;
-    const status = statusOf({ ...world, rules: { ...rules, needed } }, reason, decided, { formed });
+    const status = statusOf({ ...world, rules: { ...rules, needed } }, reason, decided, {
+      formed,
+      isMoving: moving.includes(reason),
+    });
     return { ...status, conditions: [...status.conditions, ...repaired(world)] };
   },
 });

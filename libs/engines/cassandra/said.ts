@@ -21,4 +21,22 @@ export interface MemberFact {
   repaired?: Record<string, number>;
   /** The keyspace of users that has the most copies, and how many. */
   mostCopied?: { keyspace: string; copies: number };
+  /** How many copies the keyspace of users has that has the fewest. */
+  fewestCopies?: number;
+  /** What it sends because the ring changes, and the last that it has sent. */
+  streams?: Stream[];
+  /** The keyspace of users that it repairs now. */
+  repairing?: { keyspace: string; percent: number };
+  /** The file that it cleans up now. */
+  cleaning?: { table: string; percent: number };
+  /** The number of the member after whose joining its process has cleaned up. */
+  cleanedAfter?: number;
+}
+
+export interface Stream {
+  /** The same at all members that take part. */
+  id: string;
+  sentBytes: number;
+  bytes: number;
+  isOver: boolean;
 }

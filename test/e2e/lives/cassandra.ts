@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
+import { openPatiently } from '../../../libs/engines/cassandra/patient.ts';
 import type { CassandraSaid } from '../../../libs/engines/cassandra/said.ts';
 import { servers } from '../../../libs/engines/cassandra/servers.ts';
-import { openSession, type Session, textOf } from '../../../libs/engines/cassandra/session.ts';
+import { openSession, type Session, textOf, type Value } from '../../../libs/engines/cassandra/session.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/credentials.ts';
 import type { Facts } from '../../../libs/members/facts/facts.ts';
+import { entriesOf } from '../../../libs/members/password.ts';
 import type { Store } from '../../writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import { conditionOf } from '../stage.ts';
@@ -109,6 +111,22 @@ async function keepsCopies({ patch, until, resource, rests }: Living): Promise<v
   await patch({ members: 3 });
   await rests(3);
 }
+
+/** Asks a member as Quorate does, again while it is too busy to answer. Answers the rows of the last statement. */
+export const askerOf =
+  ({ seen, name, pod }: Living) =>
+  async (member: string, ...asked: string[]): Promise<Value[][]> => {
+    const { members = '' } = entriesOf(await seen.stage.get('secret', `${name}-password`));
+    const { podIP } = pod(member)['status'] as { podIP: string };
+    const session = openPatiently([podIP], { password: members, signal: AbortSignal.timeout(300_000) });
+    let rows: Value[][] = [];
+    try {
+      for (const each of asked) rows = await session.ask(({ query }) => query(each));
+      return rows;
+    } finally {
+      session.close();
+    }
+  };
 
 const statements = [
   "CREATE KEYSPACE IF NOT EXISTS life WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}",

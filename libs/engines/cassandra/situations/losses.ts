@@ -6,7 +6,7 @@ import { correctingDown } from '../../../members/situations/voting.ts';
 import { createMember, deleteClaim, deletePod, recordNotes } from '../../../members/steps/plan.ts';
 import { minorOf } from '../../../members/versions.ts';
 import { claimOfPod, highestNumber, type Situation, wantedNames } from '../../../members/world.ts';
-import { hasData, isRackOverfull, type Member, numberIn, numbersIn, type World } from '../ring.ts';
+import { hasData, isRackOverfull, type Member, numberIn, numbersIn, sentSoFar, type World } from '../ring.ts';
 import type { Start } from '../rules.ts';
 import { command } from './command.ts';
 
@@ -143,7 +143,7 @@ export const placeGivenUp: Situation<World> = {
     const [lost] = world.ring.lost;
     const [member] = world.ring.members;
     if (!lost || !member || isMixed(world)) return undefined;
-    const why = `${lost.name ?? lost.ip}: its data is gone, and nobody is wanted in its place, so the others take over its part; if that lasts for hours, kubectl delete pod ${member.name}, and it begins anew`;
+    const why = `${lost.name ?? lost.ip}: its data is gone, and nobody is wanted in its place, so the others take over its part${sentSoFar(world.ring)}; if that lasts for hours, kubectl delete pod ${member.name}, and it begins anew`;
     return command(member.pod, `removenode ${lost.id}`, why);
   },
 };

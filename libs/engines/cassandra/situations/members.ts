@@ -3,6 +3,7 @@ import type { Step } from '../../../engine/contract.ts';
 import type { PodFact } from '../../../members/facts/facts.ts';
 import { balanceOf } from '../../../members/groups.ts';
 import type { Notes } from '../../../members/notes.ts';
+import { waiting } from '../../../members/situations/order.ts';
 import {
   createMember,
   deleteClaim,
@@ -11,9 +12,10 @@ import {
   recordNumber,
 } from '../../../members/steps/plan.ts';
 import { claimOfPod, highestNumber, type Situation } from '../../../members/world.ts';
-import { hasData, isRackOverfull, numberIn, numbersIn, type World } from '../ring.ts';
+import { hasData, isRackOverfull, numberIn, numbersIn, sentSoFar, type World } from '../ring.ts';
 import type { Start } from '../rules.ts';
 import type { Left } from '../steps.ts';
+import { cleanupDue } from './cleanups.ts';
 import { command } from './command.ts';
 import { repairing } from './repairs.ts';
 
@@ -38,7 +40,7 @@ export const ringNoted: Situation<World> = {
       ...Object.fromEntries(ring.members.map(({ name, said }) => [name, { id: said.id }])),
     };
     const isLeaving = leaver !== undefined && hasData(world, leaver);
-    const now: Notes = { ...rest, places, ...(isLeaving && { leaving: leaver }) };
+    const now: Notes = { ...rest, places, ...cleanupDue(world), ...(isLeaving && { leaving: leaver }) };
     if (isDeepStrictEqual(now, notes)) return undefined;
     const why = `${Object.keys(places).sort().join(', ')}: have a place in the ring`;
     return { message: why, steps: [recordNotes(world, now, why)], requeueAfterMs: 100 };
@@ -64,6 +66,19 @@ export const growing: Situation<World> = {
       ],
       requeueAfterMs: 500,
     };
+  },
+};
+
+/** It answers nobody until it has its data. So those that send it tell how far it is. */
+export const joining: Situation<World> = {
+  reason: 'Joining',
+  decide(world) {
+    const [name, ...others] = waiting.decide(world)?.about ?? [];
+    if (name === undefined || others.length > 0) return undefined;
+    const place = world.notes?.places?.[name];
+    if (place && place.replaces === undefined) return undefined;
+    const what = place ? 'gets the data of the member whose place it takes' : 'gets its part of the data';
+    return { message: `${name}: ${what}${sentSoFar(world.ring)}`, about: [name], requeueAfterMs: 5000 };
   },
 };
 
@@ -128,7 +143,7 @@ export const left: Situation<World> = {
       };
     }
     if (answers || others.length === 0 || others.some(({ said }) => id in said.peers))
-      return command(pod, decommission, `${pod.name}: the others get its part of the data`);
+      return command(pod, decommission, `${pod.name}: the others get its part of the data${sentSoFar(ring)}`);
     const why = `${pod.name}: the others have its part of the data`;
     return { message: why, steps: dismiss(world, pod, why, { left: evidence }), requeueAfterMs: 500 };
   },

@@ -54,8 +54,12 @@ function underWay(world: World) {
   const beganMs = Object.values(member.said.repaired ?? {});
   const sinceMs = last.atMs - (turnMs(world) ?? 0) / 2;
   const done = beganMs.filter((ms) => ms >= sinceMs).length;
-  return { member, last, isDone: done === beganMs.length, far: `${done} of ${beganMs.length} keyspaces` };
+  const far = [`${done} of ${beganMs.length} keyspaces`, ...atWork(member)].join(' and ');
+  return { member, last, isDone: done === beganMs.length, far };
 }
+
+const atWork = ({ said: { repairing: its } }: Member): string[] =>
+  its ? [`${its.percent}% of keyspace ${its.keyspace}`] : [];
 
 export const repairing: Situation<World> = {
   reason: 'Repairing',
@@ -97,26 +101,34 @@ export const wellUntilRepair: Situation<World> = {
   decide(world) {
     const decided = well.decide(world);
     const due = dueMs(world);
-    return decided && { ...decided, ...(due !== undefined && { dueAtMs: due }) };
+    const isRepairing = world.ring.members.some(({ said }) => said.repairing);
+    const soon = isRepairing && { requeueAfterMs: 5000 };
+    return decided && { ...decided, ...soon, ...(due !== undefined && { dueAtMs: due }) };
   },
 };
 
 /** How far it is, for people. */
 export function repaired(world: World): Condition[] {
   const due = dueMs(world);
-  if (due === undefined) return [];
-  const says = (status: 'True' | 'False', reason: string, message: string): Condition[] => [
+  const says = (status: Condition['status'], reason: string, message: string): Condition[] => [
     { type: 'Repaired', status, reason, message },
   ];
   const textOf = (ms: number) => new Date(ms).toISOString();
   const last = world.notes?.repair;
-  if (last && !last.isOver) {
+  if (due !== undefined && last && !last.isOver) {
     const { far = 'does not answer' } = underWay(world) ?? {};
     return says('False', 'Repairing', `${last.name}: ${far} since ${textOf(last.atMs)}`);
   }
+  // The successor of a lost member repairs out of turn, and so may a person.
+  const others = world.ring.members.flatMap((each) => atWork(each).map((far) => `${each.name}: ${far}`));
+  if (others.length > 0) return says('False', 'Repairing', others.join('; '));
+  // A condition that is left out stays as it was.
+  if (numbersIn(world).length < 2) return says('True', 'NotDue', 'one member has nobody to compare with');
+  if (due === undefined) return says('Unknown', 'NotScheduled', 'repairEvery is 0');
   if (isLate(world, due))
     return says('False', 'Late', `the next turn was due at ${textOf(due)}, and something else comes first`);
   if (last?.late?.length)
     return says('False', 'Late', `not done in its turn, as its log says: ${last.late.join(', ')}`);
-  return last ? says('True', 'InTurn', `the last was ${last.name}, begun at ${textOf(last.atMs)}`) : [];
+  if (!last) return says('True', 'NotDue', `the first turn is due at ${textOf(due)}`);
+  return says('True', 'InTurn', `the last was ${last.name}, begun at ${textOf(last.atMs)}`);
 }

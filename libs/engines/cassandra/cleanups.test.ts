@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Engine, Plan } from '../../engine/contract.ts';
+import { resourceTypes } from '../../kube/object.ts';
+import { simulatedNode } from '../../members/simulate/node.ts';
+import { storyWith } from '../../members/testing/story.ts';
+import type { Connect } from './client.ts';
+import { cassandraBy } from './index.ts';
+import { cassandraLikeness } from './likeness.ts';
+import { cassandraSpec } from './resource.ts';
+import type { MemberFact } from './said.ts';
+import type { Command } from './steps.ts';
+
+/** `instead`: what members say in place of the truth. */
+async function begin() {
+  const likeness = cassandraLikeness(() => node.disks());
+  const node = simulatedNode('cassandra', likeness);
+  const instead: Partial<MemberFact> = {};
+  const connect: Connect = (...at) => {
+    const member = likeness.connect(...at);
+    return { ...member, look: async () => ({ ...(await member.look()), ...instead }) };
+  };
+  const story = storyWith(cassandraBy(connect) as Engine, node, cassandraSpec.parse({ members: 3 }));
+  const told: string[] = [];
+  const until = (what: string, isSo: (plan: Plan) => boolean) =>
+    story.until(what, (plan) => {
+      for (const { step, subject, args } of plan.steps) {
+        const [word] = step === 'command' ? (args as Command).command.split(' ') : [];
+        if (word) told.push(`${word} ${subject?.slice(-1)}`);
+      }
+      return isSo(plan);
+    });
+  const settle = () => until('all is well', ({ reason }) => reason === 'Healthy');
+  await settle();
+  return { ...story, until, settle, told, instead };
+}
+
+const waitsForCleanup = ({ reason, steps }: Plan) => reason === 'CleaningUp' && steps.length === 0;
+
+test('nobody cleans up while all have all data; after two have joined, each older member does it once', async () => {
+  const { edit, settle, told } = await begin();
+  assert.deepEqual(told, []);
+  edit({ members: 5 });
+  await settle();
+  assert.deepEqual(told, ['cleanup 1', 'cleanup 2', 'cleanup 3', 'cleanup 4']);
+});
+
+test('a cleanup that lasts tells how far it is, outlives its pod, and holds up who is to leave but no repair', async () => {
+  const { edit, until, settle, skip, told, instead, node, pods } = await begin();
+  Object.assign(instead, { cleanedAfter: 3, cleaning: { table: 'shop.orders', percent: 40 } });
+  edit({ members: 4 });
+  const { status } = await until('it is at it', waitsForCleanup);
+  assert.equal(
+    status?.conditions.find(({ type }) => type === 'Scaling')?.message,
+    'example-1: drops what it gave away, member 1 of 3; 40% of a file of shop.orders',
+  );
+  edit({ members: 3 });
+  node.kube.remove(resourceTypes.pod, pods()[0] ?? assert.fail());
+  await until('it is told again', () => told.length === 2);
+  skip(2 * 24 * 3_600_000);
+  await until('it is repaired, and goes on', () => told.length === 4);
+  delete instead.cleanedAfter;
+  await settle();
+  assert.equal(
+    told.join(', '),
+    'cleanup 1, cleanup 1, repair 1, cleanup 1, cleanup 2, cleanup 3, decommission 4',
+  );
+});

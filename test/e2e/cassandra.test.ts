@@ -1,0 +1,149 @@
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { describe } from 'node:test';
+import { textOf, textsOf } from '../../libs/engines/cassandra/session.ts';
+import { killWorkers } from './kill-workers.ts';
+import { askerOf, cassandraLife } from './lives/cassandra.ts';
+import { storyteller } from './lives/life.ts';
+import { living } from './lives/living.ts';
+import { namesOf } from './look.ts';
+import { conditionOf, openStage } from './stage.ts';
+
+/** What the life of Cassandra does not tell: all that takes hours. Here it is slowed down, and all workers are killed in the middle of it. */
+
+const seen = await openStage({ killsServices: true });
+const { stage, watched } = seen;
+
+describe('a ring that grows from three to five, and back', () => {
+  const cluster = living(seen, 'ring', cassandraLife);
+  const { patch, rests, pods, until, resource, servesAll } = cluster;
+  const ask = askerOf(cluster);
+  const [mebibytes, rows] = [64, 1024];
+  const value = randomBytes((0.75 * mebibytes * 2 ** 20) / rows).toString('base64');
+  const copies = (count: number) => `replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${count}}`;
+
+  const nodetool = (member: string, ...words: string[]) =>
+    stage.kubectl('exec', member, '--', 'nodetool', ...words);
+  /** In megabits a second; 0 is no limit. */
+  const limitStreams = (member: string, limit: 0 | 1) => nodetool(member, 'setstreamthroughput', `${limit}`);
+  const mebibytesOf = async (member: string) => {
+    const where = "keyspace_name = 'bulk' AND table_name = 'rows'";
+    const [[size] = []] = await ask(member, `SELECT mebibytes FROM system_views.disk_usage WHERE ${where}`);
+    return Number(size?.readBigInt64BE());
+  };
+  const tokensOf = async (member: string) =>
+    textsOf((await ask(member, 'SELECT tokens FROM system.local'))[0]?.[0]).sort();
+
+  /** The condition tells how far it is. Then all workers are killed. */
+  async function isInterrupted(type: string, progress: RegExp): Promise<string> {
+    const told = () => conditionOf(resource(), type)?.message ?? '';
+    await until(`${type} says ${progress}`, () => progress.test(told()));
+    const words = told();
+    // On a real Kubernetes, other tests need the same workers meanwhile.
+    if (stage.bench.kubernetes === 'sandbox') await killWorkers();
+    return words;
+  }
+
+  /** What pods were told to do, in order. An empty command ends one. */
+  const commands = (from: number) =>
+    watched
+      .decisions('ring')
+      .slice(from)
+      .flatMap(({ plan }) => plan?.steps ?? [])
+      .filter(({ step }) => step === 'command')
+      .map(
+        ({ subject, args }) => `${subject} ${(args as { command: string }).command.split(' ')[0] || 'ends'}`,
+      )
+      .filter((each, index, all) => each !== all[index - 1]);
+  const inTurn = (what: string, numbers: number[]) =>
+    numbers.flatMap((number) => [`ring-${number} ${what}`, `ring-${number} ends`]);
+  const passes = () => watched.decisions('ring').length;
+
+  const tell = storyteller();
+
+  tell('three members have a keyspace whose new copies are still empty', async () => {
+    for (const object of cassandraLife.needs ?? []) await stage.apply(object);
+    // Whole files would be sent past the limit.
+    await cluster.apply({ ...cassandraLife.spec, config: { stream_entire_sstables: false } });
+    await rests(3);
+    await ask('ring-1', `CREATE KEYSPACE IF NOT EXISTS bulk WITH ${copies(1)}`);
+    await ask('ring-1', 'CREATE TABLE IF NOT EXISTS bulk.rows (key int PRIMARY KEY, value text)');
+    const insert = (key: number) => `INSERT INTO bulk.rows (key, value) VALUES (${key}, '${value}')`;
+    await ask('ring-1', ...Array.from({ length: rows }, (_, key) => insert(key)));
+    await ask('ring-1', `ALTER KEYSPACE bulk WITH ${copies(3)}`);
+    await servesAll();
+  });
+
+  tell('members are repaired one after another, and then each has all rows', async (t) => {
+    const from = passes();
+    await limitStreams('ring-1', 1);
+    await patch({ repairEvery: '1m' });
+    t.diagnostic(await isInterrupted('Repaired', /^ring-1: .* and [1-9]\d*% of keyspace bulk/));
+    await limitStreams('ring-1', 0);
+    await until('all three have had their turn', () => commands(from).includes('ring-3 ends'));
+    await patch({ repairEvery: 0 });
+    await rests(3);
+    assert.deepEqual(commands(from).slice(0, 6), inTurn('repair', [1, 2, 3]));
+    for (const { metadata } of pods())
+      await until(
+        `${metadata.name} has all`,
+        async () => (await mebibytesOf(metadata.name)) >= mebibytes - 1,
+      );
+    await servesAll();
+  });
+
+  tell('two members join, one at a time, and then the older ones drop what they gave away', async (t) => {
+    const from = passes();
+    // The first of them is in its rack.
+    await limitStreams('ring-1', 1);
+    await patch({ members: 5 });
+    t.diagnostic(await isInterrupted('Scaling', /^ring-4: gets its part of the data: [1-9]\d*% of \d+ MiB/));
+    assert.equal(pods().length, 4, namesOf(pods()));
+    await nodetool('ring-1', 'setcompactionthroughput', '1');
+    await limitStreams('ring-1', 0);
+    await until('the fifth has a pod', () => pods().length === 5);
+    assert.ok(watched.hasServed(cluster.pod('ring-4')), 'the fourth has joined by then');
+    t.diagnostic(await isInterrupted('Scaling', /^ring-1: drops .* 1 of 4; \d+% of a file of bulk\.rows/));
+    await nodetool('ring-1', 'setcompactionthroughput', '0');
+    await rests(5);
+    assert.deepEqual(commands(from), inTurn('cleanup', [1, 2, 3, 4]));
+    for (const member of ['ring-1', 'ring-2'])
+      await until(`${member} has less`, async () => (await mebibytesOf(member)) < 0.8 * mebibytes);
+    await servesAll();
+  });
+
+  tell('the successor of a lost member has its tokens', async (t) => {
+    const tokens = await tokensOf('ring-3');
+    assert.equal(tokens.length, 16);
+    await limitStreams('ring-1', 1);
+    await cluster.loses('pvc/ring-3', 'pod/ring-3');
+    t.diagnostic(await isInterrupted('Scaling', /^ring-6: gets the data of .*: [1-9]\d*% of \d+ MiB/));
+    await limitStreams('ring-1', 0);
+    await rests(5);
+    assert.deepEqual(await tokensOf('ring-6'), tokens);
+    await servesAll();
+  });
+
+  tell('two members give their data away before they go, one at a time', async (t) => {
+    const from = passes();
+    await limitStreams('ring-5', 1);
+    await patch({ members: 3 });
+    t.diagnostic(await isInterrupted('Scaling', /^ring-5: the others get .*: [1-9]\d*% of \d+ MiB/));
+    assert.deepEqual([pods().length, commands(from)], [5, ['ring-5 decommission']]);
+    await limitStreams('ring-5', 0);
+    await rests(3);
+    assert.deepEqual(commands(from), ['ring-5 decommission', 'ring-4 decommission']);
+    assert.equal((await ask('ring-1', 'SELECT peer FROM system.peers_v2')).length, 2);
+    for (const { metadata } of pods())
+      await until(
+        `${metadata.name} has all`,
+        async () => (await mebibytesOf(metadata.name)) >= mebibytes - 1,
+      );
+    for (let first = 0; first < rows; first += 64) {
+      const keys = Array.from({ length: 64 }, (_, index) => first + index);
+      const found = await ask('ring-6', `SELECT value FROM bulk.rows WHERE key IN (${keys.join()})`);
+      assert.equal(found.filter(([its]) => textOf(its) === value).length, keys.length);
+    }
+    await cluster.finish();
+  });
+});
