@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { until } from '../../../test/wait.ts';
 import { begin, commandFile, dataFolder, ports, tlsFolder, tlsPair } from './begin.ts';
-import { leaveMark } from './progress.ts';
+import { leaveMark } from './mark.ts';
 
 /** An address of this machine that no pod of a sandbox has. */
 const host = '127.94.2.2';

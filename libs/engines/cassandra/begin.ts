@@ -1,5 +1,5 @@
 import { commandFolder, commandName } from '../../members/objects/pod.ts';
-import { leaveMark } from './progress.ts';
+import { leaveMark } from './mark.ts';
 
 /** How the process of a member is started: a shell script for the official image of Cassandra. */
 

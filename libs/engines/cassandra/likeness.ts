@@ -4,7 +4,7 @@ import type { Disk, Process } from '../../members/simulate/node.ts';
 import { minorOf } from '../../members/versions.ts';
 import type { Connect } from './client.ts';
 import { cassandraError } from './errors.ts';
-import { markOf } from './progress.ts';
+import { markOf } from './mark.ts';
 import type { CassandraSaid } from './said.ts';
 import { isHeard, modeIn } from './tls.ts';
 

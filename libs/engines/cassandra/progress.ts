@@ -1,16 +1,8 @@
+import { markOf, markSetting } from './mark.ts';
 import type { MemberFact, Stream } from './said.ts';
 import { type Session, textOf, timeOf, uuidOf, type Value } from './session.ts';
 
 /** How far a member is with what takes hours, read from its virtual tables. */
-
-/**
- * Cassandra tells only `nodetool` that a cleanup has ended. So the pod leaves a mark in a setting that means nothing in one data center.
- * The mark is the number of the member that has joined, plus a speed that nobody sets, in MiB/s.
- */
-const markSetting = 'entire_sstable_inter_dc_stream_throughput_outbound';
-const markBase = 1_000_000;
-export const leaveMark = 'setinterdcstreamthroughput --entire-sstable-throughput';
-export const markOf = (joined: number): number => markBase + joined;
 
 /** What Cassandra calls it when a member joins or takes a place, leaves, or is given up. */
 const ringChanges = ['Bootstrap', 'Unbootstrap', 'Restore replica count'];
@@ -37,7 +29,7 @@ export async function streamsIn({ query }: Session): Promise<Pick<MemberFact, 's
 
 export async function cleanupIn({ query }: Session): Promise<Pick<MemberFact, 'cleaning' | 'cleanedAfter'>> {
   const [[mark] = []] = await query('SELECT value FROM system_views.settings WHERE name = ?', [markSetting]);
-  const cleanedAfter = Number.parseInt(textOf(mark), 10) - markBase;
+  const cleanedAfter = Number.parseInt(textOf(mark), 10) - markOf(0);
   const tasks = await query(
     'SELECT kind, keyspace_name, table_name, progress, total FROM system_views.sstable_tasks',
   );

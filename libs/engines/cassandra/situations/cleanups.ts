@@ -1,7 +1,7 @@
 import type { Notes } from '../../../members/notes.ts';
 import { recordNotes } from '../../../members/steps/plan.ts';
 import type { Situation } from '../../../members/world.ts';
-import { markOf } from '../progress.ts';
+import { markOf } from '../mark.ts';
 import { numberIn, type World } from '../ring.ts';
 import { command } from './command.ts';
 import { repairing } from './repairs.ts';
