@@ -82,3 +82,14 @@ test('tables may come and go while they are copied, and a keyspace of users may 
   assert.match(await rowsOf('dropped'), /^\{.*\}\n$/);
   assert.deepEqual(await counts?.(), { tables: 1 });
 });
+
+test('the schema is read again if it changes meanwhile, since the rows have to fit it', async (t) => {
+  let described = 0;
+  const server = await openServer({
+    'FROM system.local': () => [['5.0.9', described === 0 ? 'before' : 'after']],
+    'DESCRIBE SCHEMA': () => [['', '', '', `schema ${++described}`]],
+  });
+  t.after(() => server.close());
+  const { parts } = await copying.copy([host], { signal: t.signal });
+  assert.equal(await text((parts[0] ?? assert.fail()).open().pipe(createGunzip())), '["schema 2"]');
+});

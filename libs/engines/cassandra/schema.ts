@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { compareVersions } from '../../members/versions.ts';
 import { copiesOf, ownKeyspace } from './client.ts';
 import { textIn } from './cql.ts';
@@ -26,16 +27,19 @@ const sayingAges = '5.0';
 
 export async function schemaOf(session: Session): Promise<Schema> {
   const { query } = session;
-  const [[release, own] = []] = await query('SELECT release_version, schema_version FROM system.local');
+  const versions = async () => (await query('SELECT release_version, schema_version FROM system.local'))[0];
+  const [release, own] = (await versions()) ?? [];
   const peers = await query('SELECT schema_version FROM system.peers_v2');
   if (peers.some(([its]) => !its || !own?.equals(its))) throw new Error('members have different schemas yet');
   const [version, members] = [textOf(release), peers.length + 1];
   const [[trigger] = []] = await query('SELECT table_name FROM system_schema.triggers');
   if (trigger) refuse(`table ${textOf(trigger)} has a trigger, which is not copied: drop it`);
+  await refuseCompact(session);
   const tables = await tablesIn(session, members);
   if (compareVersions(version, sayingAges) < 0) refuseParts(tables);
-  // After the tables, so that it has all of them.
   const made = await query('DESCRIBE SCHEMA');
+  // Rows that do not fit these statements could not be restored.
+  if (!isDeepStrictEqual((await versions())?.[1], own)) throw new Error('the schema has changed meanwhile');
   const granted = await query('SELECT role, resource, permissions FROM system_auth.role_permissions');
   const statements = [
     ...made.map(([, , , statement]) => textOf(statement)),
@@ -91,6 +95,16 @@ function shapeOf(type: string, types: Record<string, string[]>): Column['shape']
   if (collection) return collection as 'list' | 'set' | 'map';
   if (type === 'counter') return type;
   return types[type.replace(/^"(.*)"$/, '$1').replaceAll('""', '"')] ?? 'whole';
+}
+
+/** Such a table has no row without a value, and a restore writes the key of each row first. */
+async function refuseCompact({ query }: Session): Promise<void> {
+  const tables = await query('SELECT keyspace_name, table_name, flags FROM system_schema.tables');
+  for (const [keyspace, name, flags] of tables) {
+    const isCompact = textsOf(flags).includes('dense') || !textsOf(flags).includes('compound');
+    if (isCompact && !ownKeyspace.test(textOf(keyspace)))
+      refuse(`${textOf(keyspace)}.${textOf(name)} has compact storage: ALTER TABLE … DROP COMPACT STORAGE`);
+  }
 }
 
 function refuseParts(tables: Table[]): void {

@@ -1,0 +1,106 @@
+import assert from 'node:assert/strict';
+import { describe } from 'node:test';
+import { type Value, valuesIn } from '../../libs/engines/cassandra/session.ts';
+import { askerOf, cassandraLife } from './lives/cassandra.ts';
+import { storyteller } from './lives/life.ts';
+import { watchedLife } from './lives/living.ts';
+import { openStage } from './stage.ts';
+
+/** A backup of Cassandra is read and written through CQL. So each kind of column could lose something on its way. */
+
+const seen = await openStage();
+const { stage, watched } = seen;
+
+/** One time to live or a list of them, in units of 10,000 seconds: some time passes between two looks. */
+function livesIn(value: Value): unknown {
+  if (!value) return null;
+  if (value.length === 4) return Math.round(value.readInt32BE() / 10_000);
+  return valuesIn(value.subarray(4), value.readInt32BE()).map(livesIn);
+}
+
+describe('a backup of all kinds of data', () => {
+  const [cluster, again] = [
+    watchedLife(seen, 'kept', cassandraLife),
+    watchedLife(seen, 'again', cassandraLife),
+  ];
+  const ask = (...statements: string[]) => askerOf(cluster)('kept-1', ...statements);
+  const own = (kind: string, name: string, spec: object) =>
+    stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
+  const backUp = (name: string) =>
+    own('Backup', name, { cluster: { kind: 'Cassandra', name: 'kept' }, to: { claim: { name: 'backups' } } });
+  const [first, second] = ['WHERE id = 1 AND line = 1', 'WHERE id = 1 AND line = 2'];
+  const written = [
+    "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1}",
+    'CREATE TYPE IF NOT EXISTS shop.person (name text, age int, town text)',
+    `CREATE TABLE IF NOT EXISTS shop.orders (id int, line int, what text, "Price" decimal, owner person, note text STATIC,
+      steps list<text>, tags set<text>, sizes map<text, frozen<list<int>>>, pair tuple<int, text>, PRIMARY KEY (id, line))`,
+    'CREATE INDEX IF NOT EXISTS ON shop.orders (what)',
+    `CREATE INDEX IF NOT EXISTS ON shop.orders ("Price") USING 'sai'`,
+    'CREATE TABLE IF NOT EXISTS shop.visits (id int, day int, seen counter, bought counter, total counter STATIC, PRIMARY KEY (id, day))',
+    'CREATE TABLE IF NOT EXISTS shop.carts (id int PRIMARY KEY, what text) WITH default_time_to_live = 50000',
+    `INSERT INTO shop.orders (id, line, what, "Price", owner, note, steps, tags, sizes, pair)
+      VALUES (1, 1, 'a book', 9.50, {name: 'Ann'}, 'shared', ['b', 'a'], {'x', 'y'}, {'s': [1, 2]}, (1, null)) USING TIMESTAMP 1000`,
+    `UPDATE shop.orders USING TIMESTAMP 2000 AND TTL 90000 SET owner.town = 'Ulm', steps = ['first'] + steps, tags = tags + {'z'} ${first}`,
+    `UPDATE shop.orders USING TIMESTAMP 3000 SET steps = steps + ['b'], tags = tags - {'x'}, sizes['m'] = [] ${first}`,
+    "INSERT INTO shop.orders (id, line, what) VALUES (1, 2, 'deleted')",
+    `DELETE FROM shop.orders ${second}`,
+    "INSERT INTO shop.orders (id, line, what) VALUES (1, 3, '')",
+    'INSERT INTO shop.orders (id, line) VALUES (2, 1)',
+    "INSERT INTO shop.orders (id, note) VALUES (3, 'no rows')",
+    'UPDATE shop.visits SET seen = seen + 5, total = total + 7 WHERE id = 1 AND day = 1',
+    'UPDATE shop.visits SET seen = seen - 2, bought = bought + 0 WHERE id = 1 AND day = 2',
+    "INSERT INTO shop.carts (id, what) VALUES (1, 'ends')",
+    "INSERT INTO shop.carts (id, what) VALUES (2, 'stays') USING TTL 0",
+    'GRANT SELECT ON shop.orders TO app',
+  ];
+  const ages = ['what', 'owner', 'note', 'steps', 'tags', 'sizes'].map((name) => `WRITETIME(${name})`);
+  const read = [
+    ...['orders', 'visits', 'carts'].map((table) => `* FROM shop.${table}`),
+    `${ages.join()} FROM shop.orders`,
+    `TTL(owner), TTL(steps), TTL(tags) FROM shop.orders ${first}`,
+    'TTL(what) FROM shop.carts',
+    "id FROM shop.orders WHERE what = 'a book'",
+    'id FROM shop.orders WHERE "Price" > 9',
+    "permissions FROM system_auth.role_permissions WHERE role = 'app' AND resource = 'data/shop/orders'",
+  ];
+  async function contentOf(of: typeof cluster, member: string) {
+    const content: Record<string, unknown> = {};
+    for (const each of read) {
+      const rows = await askerOf(of)(member, `SELECT ${each}`);
+      assert.notEqual(rows.length, 0, each);
+      content[each] = each.startsWith('TTL') ? rows.flat().map(livesIn) : rows;
+    }
+    return content;
+  }
+  const tell = storyteller();
+
+  tell('a larger ring has the same values, as old as they were, and its first member cleans up', async () => {
+    await cluster.apply({ members: 1, storage: { size: '1Gi' } });
+    await stage.apply({
+      ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
+      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+    });
+    await cluster.rests(1);
+    await ask(...written);
+    await backUp('kept');
+    await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/kept', '--timeout=280s');
+    await own('Restore', 'kept', { backup: 'kept', cluster: { name: 'again', spec: { members: 2 } } });
+    await again.rests(2);
+    const content = await contentOf(again, again.pods().at(-1)?.metadata.name ?? '');
+    assert.deepEqual(content, await contentOf(cluster, 'kept-1'));
+    assert.ok(watched.decisions('again').some(({ plan }) => /1: has dropped what/.test(plan?.message ?? '')));
+    await stage.kubectl('delete', 'cassandra', 'again', '--wait=false');
+  });
+
+  tell('a table that could not be restored is refused', async () => {
+    await ask(
+      'CREATE TABLE IF NOT EXISTS shop.old (a int, b int, c int, PRIMARY KEY (a, b)) WITH COMPACT STORAGE',
+    );
+    await backUp('refused');
+    await cluster.until('it says why', async () =>
+      JSON.stringify(await stage.get('backups.quorate.io', 'refused')).includes(
+        'shop.old has compact storage',
+      ),
+    );
+  });
+});
