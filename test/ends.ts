@@ -23,6 +23,8 @@ const peers = (): string[] =>
 
 // It is imported into the runner, too.
 if (process.env['NODE_TEST_CONTEXT'] !== undefined) {
-  endInMs(45 * 60_000, 'this file has run for 45 minutes');
+  // All chapters of all lives are one file.
+  const minutes = process.env['CHAPTERS'] === 'all' ? 180 : 45;
+  endInMs(minutes * 60_000, `this file has run for ${minutes} minutes`);
   after(() => endInMs(60_000, 'the last test ended a minute ago'));
 }
