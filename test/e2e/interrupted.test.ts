@@ -305,20 +305,31 @@ describe('a worker, the pod and the store are killed in the middle', {
     });
   });
 
-  chapter('a backup that was damaged is refused before anything is touched', async () => {
-    await each(async (side) => {
-      const { name, cluster } = side;
-      const [backup, pods] = [without(side, 'store'), uidsOf(cluster.pods())];
-      const file = await open((await filesOf(side, backup)).sort().at(-1) ?? '', 'r+');
-      await file.write('damaged', middleBytes).finally(() => file.close());
-      await own('Restore', `${name}-refused`, { backup, cluster: { name, replace: true } });
-      const refusal = async () => conditionOf(await requestOf('restores', `${name}-refused`), 'Complete');
-      await cluster.until('it is refused', async () => (await refusal())?.reason === 'BackupUnfit');
-      assert.match((await refusal())?.message ?? '', /is as it was: .*not what was kept/);
-      await cluster.servesAll();
-      assert.deepEqual(uidsOf(cluster.pods()), pods);
-    });
-  });
+  chapter(
+    'a backup that was damaged is refused before anything is touched, and fails its drill',
+    async () => {
+      await each(async (side) => {
+        const { name, cluster } = side;
+        const [backup, pods] = [without(side, 'store'), uidsOf(cluster.pods())];
+        const file = await open((await filesOf(side, backup)).sort().at(-1) ?? '', 'r+');
+        await file.write('damaged', middleBytes).finally(() => file.close());
+        await own('Restore', `${name}-refused`, { backup, cluster: { name, replace: true } });
+        const refusal = async () => conditionOf(await requestOf('restores', `${name}-refused`), 'Complete');
+        await cluster.until('it is refused', async () => (await refusal())?.reason === 'BackupUnfit');
+        assert.match((await refusal())?.message ?? '', /is as it was: .*not what was kept/);
+        await own('Restore', `${name}-failing`, {
+          backup,
+          cluster: { name: `${name}-failing` },
+          drill: true,
+        });
+        const proof = () => conditionOf(cluster.resource(), 'RestoreProven');
+        await cluster.until('its drill has failed', () => proof()?.status === 'False');
+        assert.match(proof()?.message ?? '', /cannot be restored: .*not what was kept/);
+        await cluster.servesAll();
+        assert.deepEqual(uidsOf(cluster.pods()), pods);
+      });
+    },
+  );
 
   chapter(
     'of a recovery, in which a person chooses a backup after too much is lost: the worker',

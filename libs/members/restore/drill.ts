@@ -50,6 +50,8 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
   };
   // One that was deleted meanwhile, because there are newer ones, is not refuted by that.
   if ('missing' in source.value) return end(false, source.value.missing, !source.value.isGone);
+  const unfit = found ? undefined : pods.value.find(({ failed }) => failed?.retryable === false)?.failed;
+  if (unfit) return end(false, `the backup cannot be restored: ${unfit.message}`);
   const isLate = nowMs - resource.createdAtMs >= drillTimeoutMs;
   if (!found?.formed || !('origin' in source.value))
     return isLate

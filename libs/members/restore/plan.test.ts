@@ -149,7 +149,8 @@ test('a drill reads what it has restored, tells the cluster whether that is all,
     ...{ engine: 'shop', kind: 'Shop', name: 'orders-drill', uid: 'd', place: null },
     hosts: ['orders-drill-0.orders-drill.ns.svc'],
   };
-  const endOf = (formed: boolean, afterMs: number, pod?: Partial<BackupPodFact>) => {
+  /** `formed` is `null` before there is a cluster. */
+  const endOf = (formed: boolean | null, afterMs: number, pod?: Partial<BackupPodFact>) => {
     const facts: RestoreFacts = {
       namespace: 'ns',
       resource: {
@@ -164,7 +165,7 @@ test('a drill reads what it has restored, tells the cluster whether that is all,
           ...{ of: { name: 'orders', uid: 'c' }, counts: { keys: 5 } },
         },
       },
-      target: { ok: true, value: { ...cluster, isOurs: true, formed, members } },
+      target: { ok: true, value: formed === null ? null : { ...cluster, isOurs: true, formed, members } },
       pods: {
         ok: true,
         value: pod ? [{ ...reader, name: 'd-read', createdAtMs: nowMs + 9000, ...pod }] : [],
@@ -177,6 +178,16 @@ test('a drill reads what it has restored, tells the cluster whether that is all,
   };
   const told = ['tellCluster', 'deleteRequest'];
   const never = 'the backup did not become a cluster that serves within 12 h';
+  const first = { name: reader.name.replace('orders', 'orders-drill') };
+  assert.deepEqual(endOf(null, 0), ['Verifying', ['createPod'], undefined]);
+  assert.deepEqual(endOf(null, 0, { ...first, ...verified }), [
+    'Creating',
+    ['createCluster', 'deletePod'],
+    undefined,
+  ]);
+  const damaged = { code: 'DAMAGED', message: 'it is damaged', retryable: false };
+  const refuted = ['Refuted', told, 'the backup cannot be restored: it is damaged'];
+  assert.deepEqual(endOf(null, 0, { ...first, phase: 'Failed', failed: damaged }), refuted);
   assert.deepEqual(endOf(false, hourMs), ['Beginning', [], undefined]);
   assert.deepEqual(endOf(false, 12 * hourMs), ['Refuted', told, never]);
   assert.deepEqual(endOf(true, 60_000), ['Reading', ['createPod'], undefined]);

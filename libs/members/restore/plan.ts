@@ -158,13 +158,14 @@ function created(
   };
   const { pod } = wanted as { pod?: { imagePullSecrets?: object[] } };
   const looking = {
-    command: 'reach' as const,
+    // A member that finds it damaged tries again for ever, and nobody looks at the members of a drill.
+    command: spec.drill ? ('verify' as const) : ('reach' as const),
     origin,
     size: sizeIn(wanted),
     untouched: `there is no ${name} yet`,
   };
   const reader = { ...looking, clusterName: name, imagePullSecrets: pod?.imagePullSecrets };
-  const found = origin.at === undefined ? undefined : verified(facts, reader, nowMs, asking);
+  const found = spec.drill || origin.at !== undefined ? verified(facts, reader, nowMs, asking) : undefined;
   if (found && 'plan' in found) return found.plan;
   const until = origin.at === undefined ? '' : `, and with what was written until ${origin.at}`;
   const why = `${kind} ${name}: begins with the backup in ${origin.folder}${until}`;
