@@ -10,9 +10,12 @@ import { isSandboxTested, noteSandboxTested } from './sandbox/tested.ts';
 
 /**
  * `npm test`: everything, in the order in which a failure is cheapest to find. `npm test -- unit` (or checks,
- * servers, sandbox, pipeline, e2e, console, faults) runs one part. `E2E=example,life npm test` runs these of the end-to-end tests alone.
+ * servers, sandbox, pipeline, e2e, console, faults) runs one part.
+ * Of the end-to-end tests it runs the short ones. `E2E=example,tls` names others, and `E2E=all` means all.
  */
 const node = process.execPath;
+const { E2E: files = 'example,life,plan' } = process.env;
+const lives = files === 'all' ? {} : { LIFE: 'etcd,redis,nats,app' };
 const parts: Record<string, [title: string, command: string[]][]> = {
   checks: [
     ['types', ['node_modules/.bin/tsc', '--noEmit']],
@@ -44,7 +47,7 @@ const parts: Record<string, [title: string, command: string[]][]> = {
   sandbox: [['tests of the sandbox', tests(2, 'test/sandbox/*.test.ts')]],
   // They wait more than they work.
   pipeline: [['the pipeline, with the smallest engine', tests(4, 'test/pipeline/*.test.ts')]],
-  e2e: [['end-to-end tests', [node, 'test/e2e/main.ts', ...(process.env['E2E']?.split(',') ?? [])]]],
+  e2e: [['end-to-end tests', [node, 'test/e2e/main.ts', ...(files === 'all' ? [] : files.split(','))]]],
   console: [
     ['Chromium, which is installed once, and the page', [node, 'test/console/prepare.ts']],
     ['the console, in a browser', tests(2, 'test/console/*.test.ts')],
@@ -71,6 +74,7 @@ const needed = programsNeeded({ kube: false, nats: false, redis: false });
 // The tests bring their own Kubernetes; "npm run e2e" is for any other.
 const { KUBECONFIG, ...ownEnvironment } = process.env;
 const environment = {
+  ...lives,
   ...ownEnvironment,
   ...programVariables(
     await ensurePrograms(needed, console.log, { servers: [etcd, zookeeper, cassandra, app.servers] }),

@@ -40,7 +40,7 @@ const isWhole = isFull || lives.length === 1;
 const { kubernetes } = seen.stage.bench;
 
 /** More than these at a time, and two cores do not let members answer in time. */
-const atOnce = { sandbox: 5, real: 4 }[kubernetes];
+const atOnce = isFull ? 3 : { sandbox: 5, real: 4 }[kubernetes];
 
 describe('the life of a cluster', { concurrency: atOnce }, () => {
   for (const [name, life] of lives)

@@ -58,13 +58,19 @@ const alone: Record<'sandbox' | 'real', string[]> = {
  */
 const last = ['console', 'sizes'];
 
+/** Beside each other, these leave their members too little of two cores. Who names files has thought of that. */
+const heavy = ['life', 'pages', 'kafka', 'cassandra'];
+
 const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file));
 
 /**
  * They compare a forecast with what is done then, or are about what databases do with their data. Nothing of that is a matter of Kubernetes,
  * so there they run where they are named.
  */
-const sandboxOnly = ['plan', 'moment', 'major-version', 'mysql-settings', 'waves', 'kafka', 'mongodb'];
+const sandboxOnly = [
+  ...['plan', 'moment', 'major-version', 'mysql-settings', 'waves'],
+  ...['kafka', 'mongodb', 'cassandra', 'cassandra-backups'],
+];
 
 async function runWanted(
   files: string[],
@@ -78,7 +84,8 @@ async function runWanted(
   // What takes longest begins first, so that nothing is left to run alone at the end.
   const wanted = files.filter((file) => isAsked(nameOf(file)) && !last.includes(nameOf(file))).sort();
   wanted.sort((a, b) => Number(isLong(b)) - Number(isLong(a)));
-  const isAlone = (file: string) => alone[kubernetes].includes(nameOf(file));
+  const isAlone = (file: string) =>
+    [...alone[kubernetes], ...(only.length === 0 ? heavy : [])].includes(nameOf(file));
   const together = wanted.filter((file) => !isAlone(file));
   return timed('tests', async () => [
     ...(await runFiles(together, filesAtOnce[kubernetes], title, stop.signal)),
