@@ -45,11 +45,11 @@ const filesAtOnce = { sandbox: 3, real: 2 };
 
 /**
  * These run when all others have ended, one by one: they take away a node, or put another Quorate in place; and the lives
- * of all engines are as many clusters side by side as two cores can carry.
+ * or the interrupted restores are as many clusters side by side as two cores can carry.
  */
 const alone: Record<'sandbox' | 'real', string[]> = {
   sandbox: [],
-  real: ['life', 'installed', 'node', 'operator-upgrade'],
+  real: ['life', 'interrupted', 'installed', 'node', 'operator-upgrade'],
 };
 
 /**

@@ -62,7 +62,7 @@ const serving = (cluster: string) =>
 
 describe('other stores', { concurrency: true, skip: s3.skip }, () => {
   for (const [name, { store, to, theirs: place }] of Object.entries(places))
-    test(`${name}: a backup is kept there, and a cluster begins with it`, async (t) => {
+    test(`${name}: a backup is kept there, and a cluster begins with it`, { timeout: 900_000 }, async (t) => {
       const cluster = await createCluster(seen, t, name, { size: 1 });
       await cluster.verify();
       const promised = cluster.writer.remember();

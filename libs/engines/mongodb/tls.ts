@@ -1,4 +1,5 @@
 import { type MemberTls, memberTls, turnTls } from '../../members/tls.ts';
+import { isKnown, onlyTls } from '../../members/tls-modes.ts';
 import type { World } from '../../members/world.ts';
 import { tlsFolder, tlsPair } from './begin.ts';
 import type { MongodbSpec } from './resource.ts';
@@ -24,8 +25,11 @@ export const canTurn = (from: string, to: string): boolean =>
 export function withTls(world: World<MongodbSpec, MongodbSaid>): World<MongodbSpec, MongodbSaid> {
   const { spec, template, pods } = world;
   const present = pods.map(({ config = '' }) => modes.indexOf(modeIn(config)));
-  const turn = turnTls(world, spec.tls !== undefined, modes.indexOf('requireTLS'), present);
-  const { mode, files, trusts, fromMs, issuesFor } = turn;
+  const turn = turnTls(world, spec.tls !== undefined, onlyTls, present);
+  // Applications have to know before they are refused without it. A pod sees a changed Secret late.
+  const isEarly = world.notes?.formed && present.length > 0 && !present.includes(onlyTls) && !isKnown(world);
+  const mode = isEarly ? Math.min(turn.mode, onlyTls - 1) : turn.mode;
+  const { files, trusts, fromMs, issuesFor } = turn;
   const { config } = template;
   if (mode === 0 || !config) return { ...world, template: { ...template, issuesFor } };
   const tls: MemberTls = memberTls.parse({ clients: { files, own: files, isChecked: false, trusts } });

@@ -22,6 +22,8 @@ const secretWith = (name: string, password: string): KubeObject => ({
 
 const [secret, ofReports] = ['cassandra-life', 'cassandra-reports'];
 let password = 'known to the test';
+/** That of Quorate's own user, who alone may read settings. */
+let ownPassword = '';
 
 export const cassandraLife: Life = {
   engine: 'cassandra',
@@ -37,12 +39,28 @@ export const cassandraLife: Life = {
   copy: { spec: { members: 2 }, members: 2 },
   isSlow: true,
   upgrade: { spec: { version: newer }, version: newer },
+  configChange: {
+    config: { concurrent_reads: 12 },
+    async isIn(endpoint) {
+      const { hostname, port } = new URL(`tcp://${endpoint}`);
+      const coming = {
+        signal: AbortSignal.timeout(10_000),
+        user: { name: 'quorate', password: ownPassword },
+      };
+      const session = await openSession(hostname, Number(port), coming);
+      const asked = session.query("SELECT value FROM system_views.settings WHERE name = 'concurrent_reads'");
+      const [[value] = []] = await asked.finally(() => session.close());
+      return textOf(value) === '12';
+    },
+  },
   port: 9042,
   hasTls: 'alone',
   connect: connectMember,
   also: {
     async 'it is created'(living) {
       await hasPasswords(living);
+      ownPassword =
+        entriesOf(await living.seen.stage.get('secret', `${living.name}-password`))['members'] ?? '';
       await isRepaired(living);
     },
     'it grows': hasRacks('a,a,b,c'),

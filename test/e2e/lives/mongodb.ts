@@ -28,6 +28,15 @@ export const mongodbLife: Life = {
   growth: { spec: { members: 4 }, members: 4, back: { members: 3 } },
   copy: { spec: { members: 2 }, members: 2 },
   upgrade: { spec: { version: newer }, version: newer },
+  configChange: {
+    config: { net: { compression: { compressors: 'zlib' } } },
+    // Before, it agrees to both.
+    async isIn(endpoint) {
+      const client = clientOf(endpoint, { username: 'app', password }, { timeoutMs: 3000 });
+      const hello = client.db('admin').command({ hello: 1, compression: ['snappy', 'zlib'] });
+      return String((await hello.finally(() => client.close()))['compression']) === 'zlib';
+    },
+  },
   port: 27017,
   hasTls: true,
   connect: connectMember,

@@ -49,7 +49,9 @@ export const cleaningUp: Situation<World> = {
       return { message: why, steps: [...steps, noted], requeueAfterMs: 100 };
     }
     const turn = `member ${older.indexOf(member) + 1} of ${older.length}`;
-    const far = said.cleaning ? `; ${said.cleaning.percent}% of a file of ${said.cleaning.table}` : '';
+    const far = said.cleaning
+      ? `; ${said.cleaning.percent}% of a file of ${said.cleaning.table}`
+      : '. If that stays so, its log says why';
     return command(
       pod,
       `cleanup ${markOf(cleanup.after)}`,

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Step } from '../../../engine/contract.ts';
 import type { PodFact } from '../../../members/facts/facts.ts';
+import { isDown } from '../../../members/facts/facts.ts';
 import { balanceOf } from '../../../members/groups.ts';
 import type { Notes } from '../../../members/notes.ts';
 import { waiting } from '../../../members/situations/order.ts';
@@ -75,6 +76,8 @@ export const joining: Situation<World> = {
   decide(world) {
     const [name, ...others] = waiting.decide(world)?.about ?? [];
     if (name === undefined || others.length > 0) return undefined;
+    const pod = world.pods.find((each) => each.name === name);
+    if (!pod || isDown(pod)) return undefined;
     const place = world.notes?.places?.[name];
     if (place && place.replaces === undefined) return undefined;
     const what = place ? 'gets the data of the member whose place it takes' : 'gets its part of the data';
