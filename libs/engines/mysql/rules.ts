@@ -72,10 +72,12 @@ const isReady = `SELECT SUM(IF(member_state = 'UNREACHABLE', -1, 1)) > 0 AND
 
 /**
  * A member may wait for ever for its turn to commit, and all writes after it. Seen with 9.6.0, after others had joined. Another process
- * helps. A long statement waits there, too, for a moment.
+ * helps. A long statement waits there, too, for a moment. The time of a thread that applies what others wrote is the age of that write.
+ * So of such a thread, the one that hands it its work tells how long it has waited.
  */
 const isStuck = `SELECT 'a commit hangs' FROM information_schema.processlist
-  WHERE command = 'Query' AND state = 'Waiting for Binlog Group Commit ticket' AND time > 30 LIMIT 1`;
+  WHERE state = 'Waiting for Binlog Group Commit ticket' AND (command = 'Query' AND time > 30 OR EXISTS (SELECT 1
+  FROM information_schema.processlist WHERE state = 'Waiting for dependent transaction to commit' AND time > 30)) LIMIT 1`;
 
 /** Answers nothing where it answers nothing soon: a busy server is no dead one. */
 const asked = (question: string): string =>
