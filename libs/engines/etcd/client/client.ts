@@ -130,7 +130,7 @@ requireLeader.set('hasleader', 'true');
 export interface ClientTls {
   /** Who must have issued the member's certificate. */
   authority: string;
-  /** With which the client comes, for members that ask for it. */
+  /** With which the client comes, for members that ask for it. Empty if it has none. */
   certificate: string;
   key: string;
   /** The name that the member's certificate must have, since it is reached by its address. */
@@ -139,12 +139,10 @@ export interface ClientTls {
 
 function credentialsFor(tls: ClientTls | undefined): [ChannelCredentials, ChannelOptions] {
   if (!tls) return [credentials.createInsecure(), channelOptions];
-  const [authority, key, certificate] = [tls.authority, tls.key, tls.certificate].map((pem) =>
-    Buffer.from(pem),
-  );
+  const [key, certificate] = [tls.key, tls.certificate].map((pem) => (pem ? Buffer.from(pem) : null));
   const named = { 'grpc.ssl_target_name_override': tls.name, 'grpc.default_authority': tls.name };
   return [
-    credentials.createSsl(authority ?? null, key ?? null, certificate ?? null),
+    credentials.createSsl(Buffer.from(tls.authority), key, certificate),
     { ...channelOptions, ...named },
   ];
 }
