@@ -8,7 +8,7 @@ import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import type { Store } from '../writer.ts';
 import { ipOf } from './certificates.ts';
 import { quorate } from './command-line.ts';
-import { killWorkers } from './kill-workers.ts';
+import { killWorkerPods, killWorkers } from './kill-workers.ts';
 import { etcdLife } from './lives/etcd.ts';
 import { type Life, storyteller } from './lives/life.ts';
 import { addressesOf, type Living, living, podName, uidsOf, watchedLife } from './lives/living.ts';
@@ -87,10 +87,7 @@ async function completed({ cluster }: Side, kind: 'backups' | 'restores', name: 
 
 /** Who is killed. `owner` tells of each side whose pods speak to the store. */
 const kills = {
-  async worker() {
-    // On a real Kubernetes, other tests need the same workers meanwhile.
-    if (stage.bench.kubernetes === 'sandbox') await killWorkers();
-  },
+  worker: () => (stage.bench.kubernetes === 'sandbox' ? killWorkers() : killWorkerPods(stage)),
   pod: (owner: (side: Side) => string) =>
     each(async (side) => {
       const atWork = () =>
