@@ -223,5 +223,12 @@ export function deletePod({ name, uid }: BackupPodFact, why: string): Step {
   return { step: 'deletePod', subject: name, why: `pod ${name}: ${why}`, args };
 }
 
+/** How long to wait after a failure, in milliseconds. */
+const pauseMs = 10_000;
+
+/** The pod has failed. It goes after a pause, and a later pass makes another one. */
+export const tryAgain = (pod: BackupPodFact, why: string, nowMs: number): Step[] =>
+  (pod.endedAtMs ?? 0) + pauseMs <= nowMs ? deletePods([pod], why) : [];
+
 export const deletePods = (pods: BackupPodFact[], why: string): Step[] =>
   pods.filter(({ deleting }) => !deleting).map((pod) => deletePod(pod, why));

@@ -3,7 +3,7 @@ import type { Counts } from '../../engine/copying.ts';
 import type { BackupPodFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last.ts';
 import type { TellCluster } from '../backup/plan.ts';
-import { deletePod, jobPod } from '../backup/pod.ts';
+import { jobPod, tryAgain } from '../backup/pod.ts';
 import type { CreateObject } from '../steps/objects.ts';
 import type { FoundSource, RestoreFacts, Target } from './plan.ts';
 import { engineName, ownerOf } from './resource.ts';
@@ -12,9 +12,6 @@ import type { Asked } from './verify.ts';
 
 /** For so long a backup may take to become a cluster and to be read there, in milliseconds, before it counts as one that cannot be restored. */
 export const drillTimeoutMs = 12 * 3_600_000;
-
-/** How long to wait after a failure, in milliseconds. */
-const pauseMs = 10_000;
 
 /** What the step `deleteRequest` is given. */
 export interface DeleteRequest {
@@ -27,16 +24,11 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
   const { resource, source, target, pods } = facts;
   if (!resource || !source.ok || !target.ok || !pods.ok) return undefined;
   const found = target.value?.isOurs ? target.value : undefined;
-  const end = (isComplete: boolean, message: string, isTold = true, servedSeconds?: number): Plan => {
+  const end = (outcome: Omit<Outcome, 'name' | 'at'>, isTold = true): Plan => {
     const { name, uid } = resource;
     const at = `${new Date(nowMs).toISOString().slice(0, 19)}Z`;
-    const last: Outcome = {
-      name,
-      at,
-      isComplete,
-      message,
-      ...(servedSeconds !== undefined && { servedSeconds }),
-    };
+    const { isComplete, message } = outcome;
+    const last: Outcome = { name, at, ...outcome };
     const { kind = '', of = null } = 'kind' in source.value ? source.value : {};
     const forget: DeleteRequest = { name, uid };
     const steps: Step[] = [
@@ -48,31 +40,28 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
     }
     return { ...waiting(isComplete ? 'Proven' : 'Refuted', message, 'Running'), steps };
   };
+  const refuted = (message: string, isTold?: boolean) => end({ isComplete: false, message }, isTold);
   // One that was deleted meanwhile, because there are newer ones, is not refuted by that.
-  if ('missing' in source.value) return end(false, source.value.missing, !source.value.isGone);
+  if ('missing' in source.value) return refuted(source.value.missing, !source.value.isGone);
   const unfit = found ? undefined : pods.value.find(({ failed }) => failed?.retryable === false)?.failed;
-  if (unfit) return end(false, `the backup cannot be restored: ${unfit.message}`);
+  if (unfit) return refuted(`the backup cannot be restored: ${unfit.message}`);
   const isLate = nowMs - resource.createdAtMs >= drillTimeoutMs;
   if (!found?.formed || !('origin' in source.value))
     return isLate
-      ? end(false, `the backup did not become a cluster that serves within ${drillTimeoutMs / 3_600_000} h`)
+      ? refuted(`the backup did not become a cluster that serves within ${drillTimeoutMs / 3_600_000} h`)
       : undefined;
   const reader = pods.value.find(({ name }) => name === readerName(resource));
   if (reader?.counts) {
     const lost = lostOf(source.value.counts, reader.counts);
-    if (lost) return end(false, lost);
-    const seconds = Math.round((reader.createdAtMs - found.createdAtMs) / 1000);
+    if (lost) return refuted(lost);
+    const servedSeconds = Math.round((reader.createdAtMs - found.createdAtMs) / 1000);
     const all = textOf(reader.counts);
-    return end(
-      true,
-      `the backup was restored, served within ${seconds} s, and was read${all && `: ${all}`}`,
-      true,
-      seconds,
-    );
+    const message = `the backup was restored, served within ${servedSeconds} s, and was read${all && `: ${all}`}`;
+    return end({ isComplete: true, message, servedSeconds });
   }
   const trouble = reader?.failed?.message ?? reader?.trouble ?? 'no member is ready';
   if (isLate || reader?.failed?.retryable === false)
-    return end(false, `the backup was restored, and could not be read: ${trouble}`);
+    return refuted(`the backup was restored, and could not be read: ${trouble}`);
   return reading({ ...facts, resource }, found, source.value, reader, nowMs);
 }
 
@@ -105,11 +94,10 @@ function reading(
 ): Plan {
   if (reader) {
     const isOver = ['Succeeded', 'Failed'].includes(reader.phase);
-    const isTime = isOver && (reader.endedAtMs ?? 0) + pauseMs <= nowMs;
     const message = reader.failed?.message ?? reader.trouble ?? 'what was restored is read';
     return {
       ...{ ...waiting('Reading', message, 'Running'), about: [reader.name] },
-      steps: isTime ? [deletePod(reader, 'it reads again')] : [],
+      steps: isOver ? tryAgain(reader, 'it reads again', nowMs) : [],
     };
   }
   if (!members || members.hosts.length === 0)

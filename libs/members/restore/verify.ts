@@ -3,7 +3,7 @@ import { digest } from '../../engine/digest.ts';
 import type { BackupPodFact } from '../backup/facts.ts';
 import type { LoadJob } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
-import { deletePod, type JobPod, jobPod, sourceOf } from '../backup/pod.ts';
+import { type JobPod, jobPod, sourceOf, tryAgain } from '../backup/pod.ts';
 import { amountOf } from '../quantity.ts';
 import type { CreateObject } from '../steps/objects.ts';
 import { noteEnd } from './notes.ts';
@@ -15,9 +15,6 @@ import { failed, waiting } from './status.ts';
 
 /** Of a restore that is there. */
 export type Asked = Pick<RestoreFacts, 'namespace' | 'resource' | 'pods'> & { resource: object };
-
-/** How long to wait after a failure, in milliseconds. */
-const pauseMs = 10_000;
 
 /** So long a restore may take until its backup is known to be whole, in milliseconds. What clients write after that is not replaced. */
 const longestWaitMs = 24 * 3_600_000;
@@ -69,11 +66,7 @@ export function verified(
   const evidence = `${untouched}: ${message}`;
   if (!retryable)
     return plan(over(facts, 'BackupUnfit', `${evidence}. Mend that, and create another Restore`));
-  const isOver = (pod.endedAtMs ?? 0) + pauseMs <= nowMs;
-  return plan({
-    ...waiting('Retrying', evidence),
-    steps: isOver ? [deletePod(pod, 'the backup is read again')] : [],
-  });
+  return plan({ ...waiting('Retrying', evidence), steps: tryAgain(pod, 'the backup is read again', nowMs) });
 }
 
 /** Of another backup, another pod tells. */
