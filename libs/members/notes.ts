@@ -24,6 +24,8 @@ const notesSchema = z.object({
   lastNumber: z.number().int().min(0).max(mostNumbers),
   /** True once they have formed a cluster: from then on no member is ever started as a new cluster. */
   formed: z.boolean(),
+  /** It has formed, or will, before the backup is brought in that it begins with. Clients find nobody until that is done. */
+  loading: z.literal(true).optional(),
   /** The version that members are started with, so that no pod made in passing is an upgrade nobody decided. */
   version: z.string(),
   /** When the latest backup was due that its schedule has asked for, in milliseconds since 1970. */
@@ -144,5 +146,8 @@ export const seedNumbers = ({ seeds, lastNumber }: Notes): number[] =>
 /** Whether it is noted with whom the cluster begins. */
 export const hasBegun = (notes: Notes | undefined): boolean =>
   notes !== undefined && (notes.formed || notes.seeds > 0);
+
+/** Whether clients may come. Before that, nobody was promised anything. */
+export const isOpen = (notes: Notes | undefined): boolean => notes?.formed === true && !notes.loading;
 
 export const formatNotes = (notes: Notes): string => sortedJson(notes);

@@ -5,6 +5,7 @@ import { durationMs } from './duration.ts';
 import { type ClaimFact, isKept } from './facts/facts.ts';
 import { memberNumber } from './names.ts';
 import type { Notes } from './notes.ts';
+import { isOpen } from './notes.ts';
 import { afterDelete, defaultKeep, foundAnnotation, outlivingAnnotations } from './objects/claim.ts';
 import { ownLabels } from './objects/owned.ts';
 import type { TakeClaim } from './steps/claims.ts';
@@ -94,8 +95,8 @@ export function fateOf(cluster: string, claims: ClaimFact[], nowMs: number): Fat
   const marks = claims.flatMap(({ keepUntilMs }) => (keepUntilMs === undefined ? [] : [keepUntilMs]));
   if (marks.includes(null)) return { untilMs: null, isOver: false };
   const keepMs = Math.max(0, ...claims.map(keepMsOf));
-  // Before a cluster has formed, nobody was promised anything.
-  const isUnused = notesOn(cluster, claims)?.formed === false || !claims.some(hasData);
+  const notes = notesOn(cluster, claims);
+  const isUnused = (notes !== undefined && !isOpen(notes)) || !claims.some(hasData);
   const untilMs = marks.length > 0 ? Math.max(...marks.map(Number)) : nowMs + (isUnused ? 0 : keepMs);
   return { untilMs, isOver: untilMs <= nowMs };
 }

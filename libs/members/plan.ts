@@ -5,6 +5,7 @@ import { bindingSecretName } from './binding.ts';
 import { type Cause, degraded } from './causes.ts';
 import type { Facts } from './facts/facts.ts';
 import { endAside } from './keep-until.ts';
+import { isOpen } from './notes.ts';
 import { mendClaims, returned, withNotes } from './outliving.ts';
 import type { Rules } from './rules.ts';
 import { goneDecision } from './situations/death.ts';
@@ -62,7 +63,7 @@ export const planBy =
     const decided = withBackup(world, found);
     const { condition, requeueAfterMs = Number.POSITIVE_INFINITY } = degraded(world, causes?.(world));
     // What a restore has replaced may be the last good copy until the cluster has formed again.
-    const isFormed = seen.notes?.formed === true && !facts.resource.replacement;
+    const isFormed = isOpen(seen.notes) && !facts.resource.replacement;
     const aside = isFormed ? endAside(facts, nowMs) : { steps: [], dueMs: Number.POSITIVE_INFINITY };
     // No event tells of the Secrets of users, nor of a certificate that is awaited.
     const isRead = world.template.users?.length || unissuedCause(world);

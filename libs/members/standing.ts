@@ -199,7 +199,7 @@ const needsMending = <Shape>(present: ShapedFact<Shape> | undefined, shape: Shap
  */
 export function withStanding(world: World, decided: Decided, least: Least | undefined): Decided {
   const { steps = [] } = decided;
-  const services = mendServices(world, true);
+  const services = mendServices(world, !world.notes?.loading);
   const certificates = certificateSteps(world);
   // Where the storage cannot grow, nothing else may wait for it.
   const last = growClaims(world);

@@ -21,7 +21,11 @@ export async function fill(
         const target = new PassThrough();
         await Promise.all([
           readPart({ store, cipher, name: objectOf(job, name), check: check(), signal, target }),
-          use(target),
+          use(target).catch((error: Error) => {
+            // Else the store would wait for ever to be read on.
+            target.destroy(error);
+            throw error;
+          }),
         ]);
       },
     }),

@@ -6,10 +6,10 @@ import { storyteller } from './lives/life.ts';
 import { watchedLife } from './lives/living.ts';
 import { openStage } from './stage.ts';
 
-/** A backup of Cassandra is read and written through CQL. So each kind of column could lose something on its way. */
+/** The files of a snapshot are loaded into tables that are made anew. So all that a schema can have must be made as it was. */
 
 const seen = await openStage();
-const { stage, watched } = seen;
+const { stage } = seen;
 
 /** One time to live or a list of them, in units of 10,000 seconds: some time passes between two looks. */
 function livesIn(value: Value): unknown {
@@ -24,6 +24,7 @@ describe('a backup of all kinds of data', () => {
     watchedLife(seen, 'again', cassandraLife),
   ];
   const ask = (...statements: string[]) => askerOf(cluster)('kept-1', ...statements);
+  const nodetool = (command: string) => stage.kubectl('exec', 'kept-1', '--', 'nodetool', command);
   const own = (kind: string, name: string, spec: object) =>
     stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
   const backUp = (name: string) =>
@@ -52,10 +53,21 @@ describe('a backup of all kinds of data', () => {
     "INSERT INTO shop.carts (id, what) VALUES (1, 'ends')",
     "INSERT INTO shop.carts (id, what) VALUES (2, 'stays') USING TTL 0",
     'GRANT SELECT ON shop.orders TO app',
+    'CREATE TABLE IF NOT EXISTS shop."Notes" (id int PRIMARY KEY, gone text, again text, near vector<float, 2>) WITH comment = \'a; b\'',
+    `INSERT INTO shop."Notes" (id, gone, again, near) VALUES (1, 'dropped', 'dropped', [1, 2])`,
+    'CREATE TABLE IF NOT EXISTS shop.people (id int PRIMARY KEY, town text)',
+    `CREATE MATERIALIZED VIEW IF NOT EXISTS shop.towns AS SELECT * FROM shop.people
+      WHERE id IS NOT NULL AND town IS NOT NULL PRIMARY KEY (town, id)`,
+    "INSERT INTO shop.people (id, town) VALUES (1, 'Ulm')",
+    'CREATE TABLE IF NOT EXISTS shop.unused (id int PRIMARY KEY)',
   ];
+  /** Files of before still have their values. */
+  const dropped = ['DROP IF EXISTS (gone, again)', 'ADD IF NOT EXISTS again text'].map(
+    (how) => `ALTER TABLE shop."Notes" ${how}`,
+  );
   const ages = ['what', 'owner', 'note', 'steps', 'tags', 'sizes'].map((name) => `WRITETIME(${name})`);
   const read = [
-    ...['orders', 'visits', 'carts'].map((table) => `* FROM shop.${table}`),
+    ...['orders', 'visits', 'carts', '"Notes"', 'towns'].map((table) => `* FROM shop.${table}`),
     `${ages.join()} FROM shop.orders`,
     `TTL(owner), TTL(steps), TTL(tags) FROM shop.orders ${first}`,
     'TTL(what) FROM shop.carts',
@@ -74,23 +86,34 @@ describe('a backup of all kinds of data', () => {
   }
   const tell = storyteller();
 
-  tell('a larger ring has the same values, as old as they were, and its first member cleans up', async () => {
-    await cluster.apply({ members: 1, storage: { size: '1Gi' } });
-    await stage.apply({
-      ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
-      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-    });
-    await cluster.rests(1);
-    await ask(...written);
-    await backUp('kept');
-    await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/kept', '--timeout=280s');
-    await own('Restore', 'kept', { backup: 'kept', cluster: { name: 'again', spec: { members: 2 } } });
-    await again.rests(2);
-    const content = await contentOf(again, again.pods().at(-1)?.metadata.name ?? '');
-    assert.deepEqual(content, await contentOf(cluster, 'kept-1'));
-    assert.ok(watched.decisions('again').some(({ plan }) => /1: has dropped what/.test(plan?.message ?? '')));
-    await stage.kubectl('delete', 'cassandra', 'again', '--wait=false');
-  });
+  tell(
+    'a larger ring has the same values, as old as they were; with TLS, and no snapshot stays',
+    async () => {
+      await cluster.apply({
+        members: 1,
+        storage: { size: '1Gi' },
+        tls: {},
+        config: { materialized_views_enabled: true },
+      });
+      await stage.apply({
+        ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
+        spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+      });
+      await cluster.rests(1);
+      await ask(...written);
+      await nodetool('flush');
+      await ask(...dropped);
+      await backUp('kept');
+      await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/kept', '--timeout=280s');
+      assert.doesNotMatch(await nodetool('listsnapshots'), /quorate-/);
+      await own('Restore', 'kept', { backup: 'kept', cluster: { name: 'again', spec: { members: 2 } } });
+      await stage.kubectl('wait', '--for=condition=Complete', 'restores.quorate.io/kept', '--timeout=600s');
+      await again.rests(2);
+      const content = await contentOf(again, again.pods().at(-1)?.metadata.name ?? '');
+      assert.deepEqual(content, await contentOf(cluster, 'kept-1'));
+      await stage.kubectl('delete', 'cassandra', 'again', '--wait=false');
+    },
+  );
 
   tell('a table that could not be restored is refused', async () => {
     await ask(

@@ -3,7 +3,7 @@ import { leaveMark } from './mark.ts';
 
 /** How the process of a member is started: a shell script for the official image of Cassandra. */
 
-export const ports = { client: 9042, members: 7000 };
+export const ports = { client: 9042, members: 7000, snapshots: 7002 };
 
 /** What its pod is told to do by Quorate, in the words of `nodetool`. */
 export const commandFile = `${commandFolder}/${commandName}`;
@@ -16,7 +16,7 @@ export const tlsFolder = '/etc/cassandra-tls';
 export const tlsPair = `${dataFolder}/conf/tls.pem`;
 
 /** Half of what its container may take. */
-export const chooseHeap = `# By itself it takes half of what the whole machine has, whatever it may take.
+const chooseHeap = `# By itself it takes half of what the whole machine has, whatever it may take.
 if [ -z "$(printenv MAX_HEAP_SIZE)" ]; then
   limit=$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null | head -n 1)
   heap=1024
@@ -30,7 +30,7 @@ fi`;
 
 /**
  * Its arguments: the hosts of others that it is to find, `begins` if it begins the cluster alone, the address of the lost member whose
- * place it takes, the name of the ring, and its rack.
+ * place it takes, the name of the ring, its rack, and the program of its agent.
  *
  * One that names itself among those to find begins without the data of others. So only who begins the cluster does, and who has
  * joined: after an outage of all, somebody has to be the first. It names its address, since its name may not be known yet.
@@ -155,6 +155,13 @@ obey() {
   done
 }
 obey &
+
+(
+  set +e
+  unset MAX_HEAP_SIZE HEAP_NEWSIZE
+  while :; do python3 -c "$6" ${ports.snapshots} ${tlsPair}; sleep 10; done
+) &
+unset MEMBERS_PASSWORD
 
 # What it has copied by then may lack later writes.
 set -- -f -Dcassandra.reset_bootstrap_progress=true

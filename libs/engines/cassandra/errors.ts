@@ -10,7 +10,17 @@ export const { make: cassandraError, is: isCassandraError } = errorsOf({
   CASSANDRA_INVALID: entry(
     true,
     'the Cassandra server found the request itself wrong',
-    'Read what it says. Where a table was changed while it was copied, Quorate begins again.',
+    'Read what it says. A table of a backup may need a setting that spec.config of the new cluster lacks.',
+  ),
+  CASSANDRA_AGENT_FAILED: entry(
+    true,
+    'a member could not take, send or load a snapshot',
+    'Read what it says, and the log of that member. Check that its volume has room, and that its port 7002 can be reached.',
+  ),
+  CASSANDRA_RING_CHANGES: entry(
+    true,
+    'a snapshot needs all members, and a schema that stays as it is for some seconds',
+    'Bring back the members that are away; Quorate tries again.',
   ),
   CASSANDRA_NOT_COPIED: entry(
     false,

@@ -1,4 +1,5 @@
 import type { Answer, Engine } from '../../engine/contract.ts';
+import { observeLoaders } from '../../members/backup/observe.ts';
 import { engineFor } from '../../members/engine.ts';
 import type { Facts } from '../../members/facts/facts.ts';
 import { aheadOf } from '../../members/simulate/ahead.ts';
@@ -14,7 +15,12 @@ import { cassandraSteps } from './steps.ts';
 
 /** The engine on members that are reached this way; in simulated worlds they are a likeness of Cassandra. */
 export const cassandraBy = (connect: Connect): Engine<CassandraSpec, Facts<Answer<MemberFact>>> => ({
-  ...engineFor(planner, cassandraRules, { connect, hasPassword: true, steps: cassandraSteps }),
+  ...engineFor(planner, cassandraRules, {
+    connect,
+    hasPassword: true,
+    steps: cassandraSteps,
+    observeMore: observeLoaders,
+  }),
   simulate: (observed) =>
     aheadOf(observed, () => {
       const likeness = cassandraLikeness();

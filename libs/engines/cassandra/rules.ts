@@ -1,10 +1,10 @@
 import { memberHost } from '../../members/names.ts';
-import { withoutPassword } from '../../members/password.ts';
+import { passwordSecretName, withoutPassword } from '../../members/password.ts';
 import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
+import { agent } from './backup/agent.ts';
 import { begin, dataFolder, ports, tlsFolder } from './begin.ts';
 import { app, type CassandraSpec, cassandraResource, mostMembers } from './resource.ts';
-import { restoreWith } from './restore.ts';
 import type { CassandraSaid } from './said.ts';
 import { configText } from './settings.ts';
 
@@ -20,6 +20,7 @@ export const cassandraRules: Rules<CassandraSpec, CassandraSaid, Start> = {
   resource: cassandraResource,
   firstNumber: 1,
   mostMembers,
+  isLoaded: true,
   template,
   process,
   serves: (said) => said.ok,
@@ -60,7 +61,6 @@ function groupsOf({ racks, members, pod = {} }: CassandraSpec): Groups | undefin
 
 function process({
   cluster,
-  spec,
   number,
   start,
   template: { tls, group: rack = 'rack1' },
@@ -73,12 +73,17 @@ function process({
       ...['bash', '-c', begin, 'cassandra'],
       others.map((other) => memberHost(cluster, other)).join(' '),
       // What is no flag, Kubernetes reads anew for each start. Rings of the same name would take each other's members in.
-      ...['$(FIRST_START)', replaces, `${cluster.namespace}/${cluster.name}`, rack],
+      ...['$(FIRST_START)', replaces, `${cluster.namespace}/${cluster.name}`, rack, agent],
     ],
     firstStart: peers.includes(number) ? 'begins' : '',
-    variables: [{ name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } }],
+    variables: [
+      { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
+      {
+        name: 'MEMBERS_PASSWORD',
+        valueFrom: { secretKeyRef: { name: passwordSecretName(cluster.name), key: 'members' } },
+      },
+    ],
     dataFolder,
-    restore: restoreWith(spec.config),
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     takesCommands: true,
     // It listens when it has joined.

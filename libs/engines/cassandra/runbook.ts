@@ -11,6 +11,7 @@ import {
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configTaken } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
+import { loaderLeft, loadingInto } from '../../members/situations/loading.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { renewing, waiting } from '../../members/situations/order.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
@@ -29,7 +30,7 @@ import { standing } from '../../members/standing.ts';
 import { statusOf } from '../../members/status.ts';
 import { type Situation, wantedNames } from '../../members/world.ts';
 import type { CassandraSpec } from './resource.ts';
-import { ringOf, type World } from './ring.ts';
+import { numbersIn, ringOf, type World } from './ring.ts';
 import { cassandraRules } from './rules.ts';
 import type { CassandraSaid } from './said.ts';
 import { guarding, passwordSet, usersChanged } from './situations/access.ts';
@@ -54,13 +55,17 @@ const runbook: Situation<World>[] = [
     originDamaged,
     groupsChanged('spec.racks'),
     certificateFirst,
-    notBegunWith<World>(() => 1),
+    // Members join one at a time, and a backup is brought in when all have.
+    notBegunWith<World>(
+      () => 1,
+      ({ resource }) => (resource.origin ? { loading: true } : {}),
+    ),
     passwordMissing,
     versionCorrected,
     imageCorrected,
     specCorrected,
   ],
-  ...[diskGone, claimMissing, podFinished, guarding, forming],
+  ...[diskGone, claimMissing, podFinished, guarding, forming, loaderLeft],
   ...standing([returning, allLost, ringNoted, left, joinerHeldUp, placeTaken, correcting, joining, waiting]),
   ...standing([passwordSet, configTaken, passwordChanging, usersChanged]),
   ...standing([
@@ -68,6 +73,7 @@ const runbook: Situation<World>[] = [
     placeGivenUp,
     growing,
     renewing,
+    loadingInto(numbersIn),
     cleaningUp,
     leaving,
     announced,
@@ -92,9 +98,10 @@ export const plan = planBy<CassandraSpec, CassandraSaid, World>({
     const least = Math.min(template.members, mostOfCopies);
     // More may be asked for, and join for hours, while all that are there serve.
     const needed = () => Math.max(least, neededOf(rules, wantedNames(world).length));
-    const formed = Object.keys(notes?.places ?? {}).length >= least;
+    const formed = !notes?.loading && Object.keys(notes?.places ?? {}).length >= least;
     const status = statusOf({ ...world, rules: { ...rules, needed } }, reason, decided, {
       formed,
+      ...(notes?.loading && { serves: false }),
       isMoving: moving.includes(reason),
     });
     return { ...status, conditions: [...status.conditions, ...repaired(world)] };

@@ -10,19 +10,11 @@ import { cassandraError } from './errors.ts';
 export interface Session {
   /** The rows of the answer, each as its values in order. Ask one thing at a time. */
   query(statement: string, values?: string[]): Promise<Value[][]>;
-  /** So many of its rows at most, and where the others begin. */
-  page(statement: string, mostRows: number, after?: Buffer): Promise<Page>;
   close(): void;
 }
 
 /** As Cassandra sends it; `null` where there is none. */
 export type Value = Buffer | null;
-
-export interface Page {
-  rows: Value[][];
-  /** What leads to the next one; absent where this is the last. */
-  next?: Buffer;
-}
 
 export interface SessionOptions {
   /** It ends the connection, whatever that waits for. */
@@ -31,12 +23,10 @@ export interface SessionOptions {
   /** As whom it comes. */
   user?: Login | undefined;
   /** How many of those that have copies must agree: if absent, one. */
-  consistency?: Consistency;
+  consistency?: keyof typeof levels;
 }
 
-const levels = { one: 1, two: 2, three: 3, quorum: 4, all: 5 };
-
-export type Consistency = keyof typeof levels;
+const levels = { one: 1, quorum: 4 };
 
 export interface Login {
   name: string;
@@ -47,9 +37,8 @@ const version = 4;
 const codes = { error: 0, startup: 1, authenticate: 3, query: 7, login: 15 };
 /** Of errors. */
 const [badCredentials, invalid] = [0x100, 0x2200];
-const flags = { hasValues: 1, needsNoColumns: 2, hasPageSize: 4, hasPlace: 8, hasWarnings: 8 };
+const flags = { hasValues: 1, needsNoColumns: 2, hasWarnings: 8 };
 const rowsFollow = 2;
-const morePages = 2;
 
 const short = (value: number): Buffer => Buffer.from([value >> 8, value & 255]);
 export const int = (value: number): Buffer => {
@@ -94,29 +83,18 @@ export async function openSession(host: string, port: number, options: SessionOp
     async query(statement, values = []) {
       const asked = Buffer.from([flags.needsNoColumns | (values.length > 0 ? flags.hasValues : 0)]);
       const given = values.length > 0 ? [short(values.length), ...values.map(longText)] : [];
-      return pageIn(await ask(codes.query, longText(statement), consistency, asked, ...given)).rows;
-    },
-    async page(statement, mostRows, after) {
-      const asked = flags.needsNoColumns | flags.hasPageSize | (after ? flags.hasPlace : 0);
-      const place = after ? [int(after.length), after] : [];
-      const given = [consistency, Buffer.from([asked]), int(mostRows), ...place];
-      return pageIn(await ask(codes.query, longText(statement), ...given));
+      return rowsIn(await ask(codes.query, longText(statement), consistency, asked, ...given));
     },
     close: () => void socket.destroy(),
   };
 }
 
-/** It has its kind, the number of its columns between others, where the next page begins, how many rows there are, and these. */
-function pageIn(body: Buffer): Page {
-  if (body.readInt32BE(0) !== rowsFollow) return { rows: [] };
-  const columns = body.readInt32BE(8);
-  const [next] = body.readInt32BE(4) & morePages ? valuesIn(body.subarray(12), 1) : [];
-  const at = next ? 16 + next.length : 12;
-  const values = valuesIn(body.subarray(at + 4), body.readInt32BE(at) * columns);
-  const rows = Array.from({ length: values.length / columns }, (_, row) =>
-    values.slice(row * columns, (row + 1) * columns),
-  );
-  return next ? { rows, next } : { rows };
+/** It has its kind, flags, the number of its columns, that of its rows, and these. */
+function rowsIn(body: Buffer): Value[][] {
+  if (body.readInt32BE(0) !== rowsFollow) return [];
+  const [columns, rows] = [body.readInt32BE(8), body.readInt32BE(12)];
+  const values = valuesIn(body.subarray(16), rows * columns);
+  return Array.from({ length: rows }, (_, row) => values.slice(row * columns, (row + 1) * columns));
 }
 
 /** So many values, each with its length before it. */

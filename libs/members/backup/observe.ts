@@ -12,7 +12,7 @@ import { version } from '../../service/version.ts';
 import type { Facts } from '../facts/facts.ts';
 import { timeOf } from '../facts/objects.ts';
 import { addressOf } from '../names.ts';
-import { notesAnnotation, parseNotes } from '../notes.ts';
+import { isOpen, notesAnnotation, parseNotes } from '../notes.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
 import { answer } from '../observe.ts';
 import { restoreNotesOf } from '../restore/notes.ts';
@@ -146,7 +146,7 @@ export async function clusterFact(
     member === undefined ? isReady(pod) : pod.metadata.name === member && statusOf(pod).phase === 'Running';
   const noted = parseNotes(cluster.metadata.annotations?.[notesAnnotation], Number.POSITIVE_INFINITY);
   // Before that, members that are ready may have a part of the backup that they begin with, or nothing.
-  const isFormed = noted.state !== 'recorded' || noted.notes.formed;
+  const isFormed = noted.state !== 'recorded' || isOpen(noted.notes);
   const ready = items.filter(
     (pod) => isFormed && pod.metadata.labels?.[labels.member] !== undefined && isAsked(pod),
   );

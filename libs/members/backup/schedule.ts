@@ -4,6 +4,7 @@ import { digest } from '../../engine/digest.ts';
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import type { ClusterName } from '../names.ts';
+import { isOpen } from '../notes.ts';
 import { drillTimeoutMs } from '../restore/drill.ts';
 import { restoreResource } from '../restore/resource.ts';
 import { recordNotes } from '../steps/plan.ts';
@@ -37,7 +38,7 @@ const patienceMs = 10 * 60_000;
 export function withBackup(world: World, decided: Decided): Decided {
   const { backup } = world.template;
   const { steps: others = [] } = decided;
-  if (!backup || !world.notes?.formed || !world.pods.some(({ ready }) => ready)) return decided;
+  if (!backup || !isOpen(world.notes) || !world.pods.some(({ ready }) => ready)) return decided;
   if (others.length === 0) {
     const steps = backupSteps(world, backup) ?? drillSteps(world);
     return steps ? { ...decided, steps } : decided;

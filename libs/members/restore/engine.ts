@@ -29,7 +29,7 @@ import { type BackupSpec, backupType } from '../backup/resource.ts';
 import type { BackupPlace } from '../backup/spec.ts';
 import { tellCluster } from '../backup/steps.ts';
 import { timeOf } from '../facts/objects.ts';
-import { notesAnnotation, parseNotes } from '../notes.ts';
+import { isOpen, notesAnnotation, parseNotes } from '../notes.ts';
 import { answer } from '../observe.ts';
 import { recordNotes } from '../steps/notes.ts';
 import { createObject, deleteObject } from '../steps/objects.ts';
@@ -179,7 +179,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     );
     const notes = parseNotes(annotations[notesAnnotation], Number.POSITIVE_INFINITY);
     const serves = isAvailable(cluster);
-    const formed = notes.state === 'recorded' && notes.notes.formed;
+    const formed = notes.state === 'recorded' && isOpen(notes.notes);
     return {
       ...{ uid, resourceVersion, isDeleting: deletionTimestamp !== undefined, serves },
       ...{ isOurs: isOurs(begun), isReplaced: isOurs(next) },

@@ -3,7 +3,7 @@ import { originAnnotation } from '../backup/origin.ts';
 import { type ClaimFact, isKept, type OwnedFact } from '../facts/facts.ts';
 import { keepClaim } from '../keep-until.ts';
 import { nameProblem } from '../names.ts';
-import { hasBegun, type Notes } from '../notes.ts';
+import { hasBegun, isOpen, type Notes } from '../notes.ts';
 import { fateOf, notesOn, takeClaim } from '../outliving.ts';
 import { mendServices } from '../standing.ts';
 import { recordNotes } from '../steps/plan.ts';
@@ -94,7 +94,7 @@ export const predecessorLeft: Situation = {
 export const originDamaged: Situation = {
   reason: 'OriginDamaged',
   decide: ({ resource: { origin }, notes }) =>
-    origin === 'damaged' && !notes?.formed
+    (origin === 'damaged' && !isOpen(notes)) || (!origin && notes?.loading)
       ? {
           message: `the annotation ${originAnnotation} cannot be read`,
           blocked: {

@@ -2,17 +2,20 @@ import { labelsOf, type Step } from '../../engine/contract.ts';
 import { digest } from '../../engine/digest.ts';
 import type { FillJob } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
-import { deletePod, jobPod, sourceOf } from '../backup/pod.ts';
+import { deletePod, jobPod, sourceOf, tryAgain } from '../backup/pod.ts';
 import { type ClusterName, memberHost } from '../names.ts';
+import { isOpen } from '../notes.ts';
 import { ownerReference } from '../objects/owned.ts';
 import { servesIn } from '../serving.ts';
 import type { CreateObject } from '../steps/objects.ts';
+import { recordNotes } from '../steps/plan.ts';
 import { certificateFiles, clientFiles } from '../tls.ts';
 import type { Situation, World } from '../world.ts';
 
 /**
  * For a database whose members cannot begin with files of a backup (`isLoaded` in its rules). All begin empty, and a pod brings
  * the backup in as a client would. The cluster has formed when that is done, and its service for clients leads nowhere before.
+ * One whose members join one at a time has to form first. It notes `loading` from its beginning, which keeps clients away instead.
  */
 
 /** By which such pods are found. They are no members. */
@@ -21,9 +24,6 @@ export const loaderKey = ({ namespace, name }: ClusterName) => ({
   namespace,
   name,
 });
-
-/** How long to wait after a failure, in milliseconds. */
-const pauseMs = 10_000;
 
 /** What a pod has done counts for these very volumes: until the cluster has formed, a member that loses its own begins again empty. */
 const loaderName = ({ cluster, claims }: World): string =>
@@ -37,13 +37,17 @@ export const loadingInto = <Where extends World>(
   decide(world) {
     const { resource, notes, facts, pods, nowMs } = world;
     const { origin } = resource;
-    if (!origin || origin === 'damaged' || !notes || notes.formed) return undefined;
+    if (!origin || origin === 'damaged' || !notes || isOpen(notes)) return undefined;
     if (pods.filter((pod) => servesIn(world, pod)).length < notes.seeds) return undefined;
     const { loaders } = facts;
     const waits = { requeueAfterMs: 1000 };
     if (!loaders?.ok) return { message: 'the pod that brings the backup cannot be read', ...waits };
     const pod = loaders.value.find(({ name }) => name === loaderName(world));
-    if (pod?.isVerified) return undefined;
+    if (pod?.isVerified) {
+      const { loading, ...loaded } = notes;
+      const why = `pod ${pod.name} has brought the backup in`;
+      return loading && { message: why, steps: [recordNotes(world, loaded, why)], requeueAfterMs: 100 };
+    }
     const message = `pod ${loaderName(world)}: brings the backup in ${origin.folder}`;
     // Two would take each other's messages for their own.
     if (!pod)
@@ -58,14 +62,9 @@ export const loadingInto = <Where extends World>(
     if (pod.failed?.retryable === false) {
       const rule = 'a cluster that is to begin with a backup never begins without it';
       const action = `mend that, and kubectl delete pod ${pod.name}; or restore another backup`;
-      return { message: evidence, blocked: { rule, evidence, action }, requeueAfterMs: pauseMs };
+      return { message: evidence, blocked: { rule, evidence, action }, requeueAfterMs: 10_000 };
     }
-    const isTime = (pod.endedAtMs ?? 0) + pauseMs <= nowMs && !pod.deleting;
-    return {
-      message: evidence,
-      steps: isTime ? [deletePod(pod, 'the backup is brought anew')] : [],
-      ...waits,
-    };
+    return { message: evidence, steps: tryAgain(pod, 'the backup is brought anew', nowMs), ...waits };
   },
 });
 
@@ -75,7 +74,7 @@ export const loaderLeft: Situation = {
   decide(world) {
     const { facts, notes } = world;
     const left = (facts.loaders?.ok ? facts.loaders.value : []).filter(
-      ({ name, deleting }) => !deleting && (notes?.formed || name !== loaderName(world)),
+      ({ name, deleting }) => !deleting && (isOpen(notes) || name !== loaderName(world)),
     );
     const why = 'it has no backup to bring any more';
     if (left.length === 0) return undefined;

@@ -59,6 +59,12 @@ export const notesOutdated = <Where extends World>(
   decide(world) {
     const { notes } = world;
     if (!notes) return undefined;
+    const { loading, ...loaded } = notes;
+    const open = loading && openService(world);
+    if (open) {
+      const why = `the notes say that its backup is still to be brought in, but ${open}`;
+      return { message: why, steps: [recordNotes(world, loaded, why)], requeueAfterMs: 100 };
+    }
     const hasFormed = notes.formed ? undefined : (objectsOfFormed(world) ?? evidenceOf(world, notes));
     const given = lastNumberOfServices(world);
     if (!hasFormed && given <= notes.lastNumber) return undefined;
@@ -72,13 +78,16 @@ export const notesOutdated = <Where extends World>(
 });
 
 /** What is only made, or opened, after it was recorded that the cluster has formed. */
-function objectsOfFormed({ rules, cluster, template, services, budgets }: World): string | undefined {
+function objectsOfFormed(world: World): string | undefined {
+  const [budget] = world.budgets;
+  return openService(world) ?? (budget && `disruption budget ${budget.name} exists`);
+}
+
+function openService({ rules, cluster, template, services }: World): string | undefined {
   const client = clientServiceName(cluster.name);
   const open = serviceShape(clientService(rules, cluster, template, true));
-  if (services.some(({ name, shape }) => name === client && shape === open))
-    return `service ${client} leads to its members`;
-  const budget = budgets[0];
-  return budget && `disruption budget ${budget.name} exists`;
+  const isOpen = services.some(({ name, shape }) => name === client && shape === open);
+  return isOpen ? `service ${client} leads to its members` : undefined;
 }
 
 /** Who votes is noted while members can say so. `votersOf`: their names, sorted; `forWhen`: what that is good for. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { openPatiently } from '../../../libs/engines/cassandra/patient.ts';
+import { patiently } from '../../../libs/engines/cassandra/backup/patient.ts';
 import type { CassandraSaid } from '../../../libs/engines/cassandra/said.ts';
 import { servers } from '../../../libs/engines/cassandra/servers.ts';
 import { openSession, type Session, textOf, type Value } from '../../../libs/engines/cassandra/session.ts';
@@ -132,18 +132,20 @@ async function keepsCopies({ patch, until, resource, rests }: Living): Promise<v
 
 /** Asks a member as Quorate does, again while it is too busy to answer. Answers the rows of the last statement. */
 export const askerOf =
-  ({ seen, name, pod }: Living) =>
+  ({ seen, name, pod, readBinding, trusted }: Living) =>
   async (member: string, ...asked: string[]): Promise<Value[][]> => {
     const { members = '' } = entriesOf(await seen.stage.get('secret', `${name}-password`));
     const { podIP } = pod(member)['status'] as { podIP: string };
-    const session = openPatiently([podIP], { password: members, signal: AbortSignal.timeout(300_000) });
+    await readBinding();
+    const signal = AbortSignal.timeout(300_000);
+    const coming = { signal, tls: trusted(), user: { name: 'quorate', password: members } };
     let rows: Value[][] = [];
-    try {
-      for (const each of asked) rows = await session.ask(({ query }) => query(each));
-      return rows;
-    } finally {
-      session.close();
-    }
+    for (const each of asked)
+      rows = await patiently(podIP, signal, async () => {
+        const session = await openSession(podIP, cassandraLife.port, coming);
+        return session.query(each).finally(() => session.close());
+      });
+    return rows;
   };
 
 const statements = [

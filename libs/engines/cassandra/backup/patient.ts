@@ -1,0 +1,51 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Access } from '../../../engine/copying.ts';
+import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
+import { ownUser } from '../access.ts';
+import { ports } from '../begin.ts';
+import { cassandraError } from '../errors.ts';
+import { openSession, type Session } from '../session.ts';
+
+/** So long a member may take to answer, in milliseconds. */
+const answerTimeoutMs = 60_000;
+
+/** For so long after a failure the same is tried again, in milliseconds: a member may restart meanwhile. */
+const patienceMs = 300_000;
+
+/**
+ * Tries again while the member cannot be reached, and then rejects with CASSANDRA_UNREACHABLE. An error that has a name ends it at once,
+ * unless it `mayPass`.
+ */
+export async function patiently<Result>(
+  host: string,
+  signal: AbortSignal,
+  run: () => Promise<Result>,
+  mayPass: (error: unknown) => boolean = () => false,
+): Promise<Result> {
+  for (let endMs: number | undefined; ; await sleep(1000, undefined, { signal })) {
+    try {
+      return await run();
+    } catch (error) {
+      signal.throwIfAborted();
+      endMs ??= performance.now() + patienceMs;
+      const isLate = performance.now() > endMs;
+      if (error instanceof QuorateError && (isLate || !mayPass(error))) throw error;
+      if (isLate) throw cassandraError('CASSANDRA_UNREACHABLE', `${host}: ${messageOf(error)}`);
+    }
+  }
+}
+
+/** Asks a member as Quorate's own user, patiently. */
+export const askPatiently = <Result>(
+  host: string,
+  { tls, signal, password = '' }: Access,
+  run: (session: Session) => Promise<Result>,
+): Promise<Result> =>
+  patiently(host, signal, async () => {
+    const session = await openSession(host, ports.client, {
+      signal: AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]),
+      tls: tls && { authority: tls.authority, name: host },
+      user: { name: ownUser, password },
+    });
+    return run(session).finally(() => session.close());
+  });

@@ -1,0 +1,107 @@
+import { randomUUID } from 'node:crypto';
+import { Readable } from 'node:stream';
+import type { Access, Copy, CopyPart } from '../../../engine/copying.ts';
+import { messageOf } from '../../../errors/catalogue.ts';
+import { cassandraError } from '../errors.ts';
+import { leaseSeconds } from './agent.ts';
+import { askAgent, openAgent } from './ask-agent.ts';
+import { partOf, schemaPart } from './parts.ts';
+import { askPatiently, patiently } from './patient.ts';
+import { agreedIn, schemaOf, tablesIn } from './schema.ts';
+
+/**
+ * Lets all members take a snapshot at once, and opens these. All have to be there, since a confirmed write may be on one of them alone.
+ * Rejects with CASSANDRA_RING_CHANGES if one is away, or if the ring or the schema changes before all have taken theirs.
+ */
+export async function snapshotOf(hosts: string[], access: Access): Promise<Copy> {
+  const [first = ''] = hosts;
+  const { version, members, mark, tables, schema } = await askPatiently(first, access, async (session) => ({
+    ...(await agreedIn(session)),
+    tables: await tablesIn(session),
+    schema: await schemaOf(session),
+  }));
+  if (hosts.length < members)
+    throw cassandraError('CASSANDRA_RING_CHANGES', `${hosts.length} of ${members} members are ready`);
+  const snapshots = await Promise.all(
+    tables.length > 0 ? hosts.map((host) => take(host, tables, access)) : [],
+  );
+  if ((await askPatiently(first, access, agreedIn)).mark !== mark)
+    throw cassandraError('CASSANDRA_RING_CHANGES', 'the schema or the ring has changed meanwhile');
+  return {
+    ...{ version, from: `${members} member(s)` },
+    parts: [schemaPartOf(Buffer.from(JSON.stringify(schema, undefined, 2))), ...snapshots.flat()],
+    counts: async () => ({ tables: tables.length }),
+  };
+}
+
+const schemaPartOf = (text: Buffer): CopyPart => ({
+  ...{ name: schemaPart, expectedBytes: text.length },
+  open: () => Readable.from([text], { objectMode: false }),
+});
+
+/** The parts of one member's snapshot. That goes when the last of them was read. Views and indexes are left out: they are made anew. */
+async function take(host: string, tables: string[], access: Access): Promise<CopyPart[]> {
+  const tag = `quorate-${randomUUID()}`;
+  const keyspaces = [...new Set(tables.map((table) => table.split('.')[0] ?? ''))];
+  const { tables: sizes = {} } = await askAgent(host, access, { do: 'take', tag, keyspaces }).catch(
+    (error: unknown) => {
+      throw cassandraError('CASSANDRA_AGENT_FAILED', `${host} took no snapshot: ${messageOf(error)}`);
+    },
+  );
+  // The agent has its own clock for both: if it hears of neither, the snapshot goes a little later.
+  const tell = (what: 'keep' | 'clear') =>
+    askAgent(host, access, { do: what, tag }).catch((error: unknown) =>
+      console.error(`${host} was not told to ${what} its snapshot: ${messageOf(error)}`),
+    );
+  const keeping = setInterval(() => tell('keep'), (leaseSeconds * 1000) / 10).unref();
+  const clear = () => {
+    clearInterval(keeping);
+    return tell('clear');
+  };
+  const filled = Object.entries(sizes).filter(([table]) => tables.includes(table));
+  if (filled.length === 0) await clear();
+  return filled.map(([table, sizeBytes], index) => {
+    async function* content() {
+      yield* archiveOf({ host, tag, table, sizeBytes }, access);
+      if (index === filled.length - 1) await clear();
+    }
+    return {
+      ...{ name: partOf(table, host.split('.')[0] ?? ''), expectedBytes: sizeBytes },
+      open: () => Readable.from(content(), { objectMode: false }),
+    };
+  });
+}
+
+/** A snapshot outlives a restart of its member. So this goes on where it was cut off. */
+async function* archiveOf(
+  { host, tag, table, sizeBytes }: { host: string; tag: string; table: string; sizeBytes: number },
+  access: Access,
+): AsyncGenerator<Buffer> {
+  let offset = 0;
+  let blocks: AsyncIterator<Buffer> | undefined;
+  async function next(): Promise<Buffer> {
+    if (!blocks) {
+      const { rest, ...said } = await openAgent(host, access, { do: 'read', tag, table, offset });
+      if (said.sizeBytes !== sizeBytes) {
+        rest.destroy();
+        throw cassandraError('CASSANDRA_AGENT_FAILED', `${host}: files of snapshot ${tag} are gone`);
+      }
+      blocks = rest[Symbol.asyncIterator]();
+    }
+    const reading = blocks;
+    blocks = undefined;
+    const { done, value } = await reading.next();
+    if (done) throw new Error('it has closed the connection');
+    blocks = reading;
+    return value;
+  }
+  try {
+    while (offset < sizeBytes) {
+      const block = await patiently(host, access.signal, next);
+      offset += block.length;
+      yield block;
+    }
+  } finally {
+    await blocks?.return?.();
+  }
+}

@@ -1,0 +1,83 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Engine, Plan } from '../../engine/contract.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import { resourceTypes } from '../../kube/object.ts';
+import { originAnnotation } from '../../members/backup/origin.ts';
+import { notesAnnotation } from '../../members/notes.ts';
+import { simulatedNode } from '../../members/simulate/node.ts';
+import { restoredFrom } from '../../members/testing/restored.ts';
+import { storyWith } from '../../members/testing/story.ts';
+import { cassandraBy } from './index.ts';
+import { cassandraLikeness } from './likeness.ts';
+import { cassandraResource, cassandraSpec } from './resource.ts';
+
+/** A cluster that begins with a backup, until its pod is at work that brings that in. */
+async function begin() {
+  const likeness = cassandraLikeness(() => node.disks());
+  const node = simulatedNode('cassandra', likeness);
+  const { kube } = node;
+  const story = storyWith(cassandraBy(likeness.connect) as Engine, node, cassandraSpec.parse({ members: 3 }));
+  const annotations = () => kube.kept(resourceTypeOf(cassandraResource))[0]?.metadata.annotations ?? {};
+  Object.assign(annotations(), restoredFrom);
+  const claim = { name: 'backups', namespace: 'default', uid: 'uid-of-backups' };
+  kube.put(resourceTypes.claim, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: claim });
+  const loader = () => story.pods().find(({ metadata }) => metadata.name.includes('-load-'));
+  const isOpen = () =>
+    kube
+      .kept(resourceTypes.service)
+      .some(({ metadata, spec }) => metadata.name === 'example-client' && 'selector' in (spec as object));
+  const isLoading = ({ reason, steps, status }: Plan) => {
+    assert.equal(isOpen(), false);
+    assert.notEqual(status?.conditions.find(({ type }) => type === 'Available')?.status, 'True');
+    return reason === 'Loading' && steps.length === 0 && loader() !== undefined;
+  };
+  function finish(): void {
+    const terminated = { exitCode: 0, message: '{"isWhole":true}' };
+    const containerStatuses = [{ name: 'backup', state: { terminated } }];
+    Object.assign(loader()?.['status'] ?? assert.fail(), { phase: 'Succeeded', containerStatuses });
+  }
+  const loads = () => story.until('the backup is brought in', isLoading);
+  await loads();
+  return { ...story, kube, likeness, annotations, loader, isOpen, loads, finish };
+}
+
+test('all members join before the backup is brought in, and clients come only after that', async () => {
+  const { likeness, finish, settle, isOpen, loader } = await begin();
+  assert.ok(likeness.isWhole(['example-1', 'example-2', 'example-3']));
+  finish();
+  await settle();
+  assert.deepEqual([isOpen(), loader()], [true, undefined]);
+});
+
+test('it is brought in again if a member loses its volume before clients may come', async () => {
+  const { kube, pods, finish, loads, loader } = await begin();
+  const before = loader()?.metadata.name;
+  finish();
+  kube.remove(resourceTypes.pod, pods()[0] ?? assert.fail());
+  kube.remove(
+    resourceTypes.claim,
+    kube.kept(resourceTypes.claim).find(({ metadata }) => metadata.name === 'example-1') ?? assert.fail(),
+  );
+  await loads();
+  assert.notEqual(loader()?.metadata.name, before);
+});
+
+test('notes that were saved meanwhile and are applied later neither shut clients out nor bring the backup in again', async () => {
+  const { annotations, finish, settle, until, isOpen } = await begin();
+  const saved = annotations()[notesAnnotation] ?? '';
+  finish();
+  await settle();
+  annotations()[notesAnnotation] = saved;
+  await until('all is well', ({ reason }) => {
+    assert.ok(isOpen() && reason !== 'Loading', reason);
+    return reason === 'Healthy';
+  });
+});
+
+test('clients do not come to a part of the backup if somebody takes away which backup it is', async () => {
+  const { annotations, pass, isOpen } = await begin();
+  delete annotations()[originAnnotation];
+  assert.equal((await pass()).reason, 'OriginDamaged');
+  assert.equal(isOpen(), false);
+});
