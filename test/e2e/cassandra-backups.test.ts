@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { type Value, valuesIn } from '../../libs/engines/cassandra/session.ts';
+import { labels } from '../../libs/kube/object.ts';
 import { askerOf, cassandraLife } from './lives/cassandra.ts';
 import { storyteller } from './lives/life.ts';
 import { watchedLife } from './lives/living.ts';
-import { openStage } from './stage.ts';
+import { conditionOf, openStage } from './stage.ts';
 
 /** The files of a snapshot are loaded into tables that are made anew. So all that a schema can have must be made as it was. */
 
@@ -29,9 +30,14 @@ describe('a backup of all kinds of data', () => {
     stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
   const backUp = (name: string) =>
     own('Backup', name, { cluster: { kind: 'Cassandra', name: 'kept' }, to: { claim: { name: 'backups' } } });
+  const isComplete = (plural: string) =>
+    cluster.until(`the one of ${plural} is complete`, async () => {
+      const complete = conditionOf(await stage.get(`${plural}.quorate.io`, 'kept'), 'Complete');
+      return complete?.status === 'True';
+    });
   const [first, second] = ['WHERE id = 1 AND line = 1', 'WHERE id = 1 AND line = 2'];
   const written = [
-    "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1}",
+    "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}",
     'CREATE TYPE IF NOT EXISTS shop.person (name text, age int, town text)',
     `CREATE TABLE IF NOT EXISTS shop.orders (id int, line int, what text, "Price" decimal, owner person, note text STATIC,
       steps list<text>, tags set<text>, sizes map<text, frozen<list<int>>>, pair tuple<int, text>, PRIMARY KEY (id, line))`,
@@ -71,6 +77,7 @@ describe('a backup of all kinds of data', () => {
     `${ages.join()} FROM shop.orders`,
     `TTL(owner), TTL(steps), TTL(tags) FROM shop.orders ${first}`,
     'TTL(what) FROM shop.carts',
+    "gc_grace_seconds FROM system_schema.tables WHERE keyspace_name = 'shop'",
     "id FROM shop.orders WHERE what = 'a book'",
     'id FROM shop.orders WHERE "Price" > 9',
     "permissions FROM system_auth.role_permissions WHERE role = 'app' AND resource = 'data/shop/orders'",
@@ -84,10 +91,22 @@ describe('a backup of all kinds of data', () => {
     }
     return content;
   }
+  /** Its pod is lost at the latest moment, so the next one finds all that the first has made. */
+  async function isLoadedTwice(): Promise<void> {
+    const loader = async () => (await stage.list('pods', `${labels.engine}=load`))[0];
+    await again.until('a pod brings the backup in', loader);
+    await again.patch({ paused: true });
+    const phase = async () => ((await loader())?.['status'] as { phase?: string } | undefined)?.phase;
+    await again.until('it has ended', async () => ['Succeeded', 'Failed'].includes((await phase()) ?? ''));
+    const name = (await loader())?.metadata.name ?? '';
+    assert.equal(await phase(), 'Succeeded', await stage.kubectl('logs', name));
+    await stage.kubectl('delete', 'pod', name);
+    await again.patch({ paused: false });
+  }
   const tell = storyteller();
 
   tell(
-    'a larger ring has the same values, as old as they were; with TLS, and no snapshot stays',
+    'a larger ring has the same values, as old as they were, with TLS and after a second attempt',
     async () => {
       await cluster.apply({
         members: 1,
@@ -104,10 +123,11 @@ describe('a backup of all kinds of data', () => {
       await nodetool('flush');
       await ask(...dropped);
       await backUp('kept');
-      await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/kept', '--timeout=280s');
+      await isComplete('backups');
       assert.doesNotMatch(await nodetool('listsnapshots'), /quorate-/);
       await own('Restore', 'kept', { backup: 'kept', cluster: { name: 'again', spec: { members: 2 } } });
-      await stage.kubectl('wait', '--for=condition=Complete', 'restores.quorate.io/kept', '--timeout=600s');
+      await isLoadedTwice();
+      await isComplete('restores');
       await again.rests(2);
       const content = await contentOf(again, again.pods().at(-1)?.metadata.name ?? '');
       assert.deepEqual(content, await contentOf(cluster, 'kept-1'));

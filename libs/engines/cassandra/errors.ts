@@ -22,6 +22,11 @@ export const { make: cassandraError, is: isCassandraError } = errorsOf({
     'a snapshot needs all members, and a schema that stays as it is for some seconds',
     'Bring back the members that are away; Quorate tries again.',
   ),
+  CASSANDRA_NOT_BUILT: entry(
+    false,
+    'a member has not built an index or a view within two days',
+    'Read the log of that member.',
+  ),
   CASSANDRA_NOT_COPIED: entry(
     false,
     'the data cannot be copied so that nothing of it is lost',

@@ -11,17 +11,23 @@ export const leaseSeconds = 600;
 
 /** Its arguments: the port, and the file with its key and certificate. It runs in the data folder. */
 export const agent = String.raw`
-import glob, hmac, json, os, re, shutil, socket, socketserver, ssl, subprocess, sys, tarfile, threading, time
+import glob, hmac, json, os, re, shutil, signal, socket, socketserver, ssl, subprocess, sys, tarfile, threading, time
 
 port, pair = sys.argv[1:]
 address, password = os.environ['POD_IP'], os.environ.pop('MEMBERS_PASSWORD')
-asked_at, loading = {}, threading.Lock()
+asked_at, running, loading = {}, {}, threading.Lock()
 
 def run(*words):
-    ended = subprocess.run(words, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    if ended.returncode:
-        said = [line for line in ended.stdout.decode(errors='replace').splitlines() if not line.startswith('\t')]
-        raise Exception('%s has failed: %s' % (words[0], ' '.join(said)[-1000:]))
+    program = subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True)
+    running[words[0]] = program
+    said = program.communicate()[0].decode(errors='replace')
+    if program.returncode:
+        raise Exception('%s has failed: %s' % (words[0], end_of(said)))
+    return said
+
+def end_of(said):
+    # Without Java's stack traces.
+    return ' '.join(line for line in said.splitlines() if not line.startswith('\t'))[-1000:]
 
 def word(text):
     if not re.fullmatch(r'\w[\w-]*', text):
@@ -105,8 +111,8 @@ class Request(socketserver.StreamRequestHandler):
 
     def do_take(self, tag, keyspaces):
         run('nodetool', 'snapshot', '-t', word(tag), *map(word, keyspaces))
-        filled = {name: each for name, each in folders_of(tag).items() if glob.glob(each + '/*-Data.db')}
-        self.say(tables={name: size_of(archive(each)) for name, each in filled.items()})
+        found = folders_of(tag).items()
+        self.say(tables={name: size_of(archive(each)) if glob.glob(each + '/*-Data.db') else 0 for name, each in found})
 
     def do_keep(self, tag):
         self.say()
@@ -130,6 +136,10 @@ class Request(socketserver.StreamRequestHandler):
     def do_load(self, table, user):
         # By the names of these folders sstableloader knows the table.
         folder = os.path.join('loading', *map(word, table.split('.')))
+        # A member is given one archive at a time. So nobody waits for the one before, which may hang.
+        before = running.get('sstableloader')
+        if before and before.poll() is None:
+            os.killpg(before.pid, signal.SIGKILL)
         with loading:
             try:
                 os.makedirs(folder, exist_ok=True)
@@ -138,8 +148,11 @@ class Request(socketserver.StreamRequestHandler):
                         with open(os.path.join(folder, os.path.basename(head.name)), 'wb') as file:
                             shutil.copyfileobj(files.extractfile(head), file, 1 << 18)
                 # No client is served yet, so it need not hold back.
-                run('sstableloader', '--no-progress', '--throttle-mib', '0', '--inter-dc-throttle-mib', '0', '-f', 'conf/cassandra.yaml',
-                    '-d', address, '-u', user['name'], '-pw', user['password'], folder)
+                said = run('sstableloader', '--no-progress', '--throttle-mib', '0', '--inter-dc-throttle-mib', '0', '-f', 'conf/cassandra.yaml',
+                           '-d', address, '-u', user['name'], '-pw', user['password'], folder)
+                # It names the files that it sends. It passes over those that it cannot read, as of a newer version, and ends well.
+                if 'Skipping' in said or any(name not in said for name in os.listdir(folder) if name.endswith('-Data.db')):
+                    raise Exception('sstableloader has left out files of %s, which may be of a newer version: %s' % (table, end_of(said)))
             finally:
                 shutil.rmtree('loading', ignore_errors=True)
         self.say()

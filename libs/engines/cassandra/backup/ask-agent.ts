@@ -16,7 +16,7 @@ export type Request =
 
 const answer = z.object({
   error: z.string().optional(),
-  /** Of `take`: the size of the archive of each table that has files, in bytes. */
+  /** Of `take`: the size of the archive of each table in bytes, or 0 if it has no rows. */
   tables: z.record(z.string(), z.number()).optional(),
   /** Of `read`: that of the whole archive. */
   sizeBytes: z.number().optional(),

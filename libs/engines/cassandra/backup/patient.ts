@@ -13,24 +13,22 @@ const answerTimeoutMs = 60_000;
 const patienceMs = 300_000;
 
 /**
- * Tries again while the member cannot be reached, and then rejects with CASSANDRA_UNREACHABLE. An error that has a name ends it at once,
- * unless it `mayPass`.
+ * Tries again while the member cannot be reached, and then rejects with CASSANDRA_UNREACHABLE. An error that has a name ends it at once.
  */
 export async function patiently<Result>(
   host: string,
   signal: AbortSignal,
   run: () => Promise<Result>,
-  mayPass: (error: unknown) => boolean = () => false,
 ): Promise<Result> {
   for (let endMs: number | undefined; ; await sleep(1000, undefined, { signal })) {
     try {
       return await run();
     } catch (error) {
       signal.throwIfAborted();
+      if (error instanceof QuorateError) throw error;
       endMs ??= performance.now() + patienceMs;
-      const isLate = performance.now() > endMs;
-      if (error instanceof QuorateError && (isLate || !mayPass(error))) throw error;
-      if (isLate) throw cassandraError('CASSANDRA_UNREACHABLE', `${host}: ${messageOf(error)}`);
+      if (performance.now() > endMs)
+        throw cassandraError('CASSANDRA_UNREACHABLE', `${host}: ${messageOf(error)}`);
     }
   }
 }

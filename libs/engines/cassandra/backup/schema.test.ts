@@ -8,11 +8,26 @@ ALTER TABLE shop.orders DROP "a;b" USING TIMESTAMP 7;
 ALTER TABLE shop.orders ADD "a;b" text;`;
 const code = 'CREATE FUNCTION shop.one() CALLED ON NULL INPUT RETURNS int LANGUAGE java AS $$return 1;$$;';
 
-test('a schema is made by statements that may be run again, and what is there already is left alone', () => {
-  assert.deepEqual(statementsFor({ described: [keyspace, code, table], grants: [] }, [keyspace]), [
-    'CREATE FUNCTION IF NOT EXISTS shop.one() CALLED ON NULL INPUT RETURNS int LANGUAGE java AS $$return 1;$$',
-    `CREATE TABLE IF NOT EXISTS shop.orders (id int PRIMARY KEY, "a;b" text) WITH comment = 'it''s; so'`,
-    'ALTER TABLE shop.orders DROP IF EXISTS "a;b" USING TIMESTAMP 7',
-    'ALTER TABLE shop.orders ADD IF NOT EXISTS "a;b" text',
-  ]);
+const index = "CREATE CUSTOM INDEX by_id ON shop.orders (id) USING 'sai';";
+
+test('a schema is made by statements that may be run again; indexes come last, and no deletion is forgotten meanwhile', () => {
+  const schema = {
+    described: [keyspace, code, table, index],
+    graceSeconds: { 'shop.orders': 60 },
+    grants: [],
+  };
+  assert.deepEqual(statementsFor(schema), {
+    before: [
+      "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'dc1': '3'}",
+      'CREATE FUNCTION IF NOT EXISTS shop.one() CALLED ON NULL INPUT RETURNS int LANGUAGE java AS $$return 1;$$',
+      `CREATE TABLE IF NOT EXISTS shop.orders (id int PRIMARY KEY, "a;b" text) WITH comment = 'it''s; so'`,
+      'ALTER TABLE shop.orders DROP IF EXISTS "a;b" USING TIMESTAMP 7',
+      'ALTER TABLE shop.orders ADD IF NOT EXISTS "a;b" text',
+      'ALTER TABLE "shop"."orders" WITH gc_grace_seconds = 630720000',
+    ],
+    after: [
+      'ALTER TABLE "shop"."orders" WITH gc_grace_seconds = 60',
+      "CREATE CUSTOM INDEX IF NOT EXISTS by_id ON shop.orders (id) USING 'sai'",
+    ],
+  });
 });

@@ -68,7 +68,7 @@ async function openMember(t: TestContext, answers: Record<string, () => Rows> = 
   const take = 'mkdir -p $each/snapshots/$3; ln $each/*.* $each/snapshots/$3';
   const nodetool = `for each in data/*/*; do if [ $1 = snapshot ]; then ${take}; else rm -r $each/snapshots/$3; fi; done`;
   write('bin', 'nodetool', `#!/bin/sh\n${nodetool}\n`);
-  write('bin', 'sstableloader', '#!/bin/sh\ncp -r loading loaded\n');
+  write('bin', 'sstableloader', '#!/bin/sh\ncp -r loading loaded; ls loading/*/*\n');
   const compound = Buffer.concat([int(1), withLength('compound')]);
   await openServer(t, {
     'FROM system.local': () => [['id', 'schema', '5.0.9']],
@@ -128,13 +128,20 @@ test('a snapshot is read on where its member was killed, goes when it was read, 
   assert.ok(!existsSync(join(root, 'loading')));
 });
 
-test('the agent refuses strangers and paths, and tells why a program has failed', async (t) => {
+test('the agent refuses strangers and paths, and no program fails unnoticed', async (t) => {
   const { access, write } = await openMember(t);
   const take = { do: 'take' as const, tag: 'quorate-1', keyspaces: ['shop'] };
   await assert.rejects(askAgent(host, { ...access, password: 'a guess' }, take), /not the password/);
   await assert.rejects(askAgent(host, access, { do: 'read', tag: '..', table: 'a.b', offset: 0 }), /no name/);
   const load = { do: 'load' as const, table: '/etc.b', user: { name: '', password: '' } };
   await assert.rejects(askAgent(host, access, load, Readable.from([rows])), /no name/);
+  // One that cannot read a file passes it over.
+  write('bin', 'sstableloader', '#!/bin/sh\necho Streaming relevant part of\n');
+  const [, part] = (await snapshotOf([host], access)).parts;
+  const archive = Readable.from([await buffer(part?.open() ?? assert.fail())]);
+  await assert.rejects(askAgent(host, access, { ...load, table: 'a.b' }, archive), /left out files of a.b/);
+  write('bin', 'nodetool', '#!/bin/sh\n');
+  await assert.rejects(snapshotOf([host], access), /its snapshot lacks system_shop.orders/);
   write('bin', 'nodetool', '#!/bin/sh\necho No space left on device; exit 2\n');
   await assert.rejects(askAgent(host, access, take), /nodetool has failed: No space left/);
 });

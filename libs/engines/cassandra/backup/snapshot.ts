@@ -7,7 +7,7 @@ import { leaseSeconds } from './agent.ts';
 import { askAgent, openAgent } from './ask-agent.ts';
 import { partOf, schemaPart } from './parts.ts';
 import { askPatiently, patiently } from './patient.ts';
-import { agreedIn, schemaOf, tablesIn } from './schema.ts';
+import { agreedIn, schemaOf } from './schema.ts';
 
 /**
  * Lets all members take a snapshot at once, and opens these. All have to be there, since a confirmed write may be on one of them alone.
@@ -15,11 +15,11 @@ import { agreedIn, schemaOf, tablesIn } from './schema.ts';
  */
 export async function snapshotOf(hosts: string[], access: Access): Promise<Copy> {
   const [first = ''] = hosts;
-  const { version, members, mark, tables, schema } = await askPatiently(first, access, async (session) => ({
+  const { version, members, mark, schema } = await askPatiently(first, access, async (session) => ({
     ...(await agreedIn(session)),
-    tables: await tablesIn(session),
     schema: await schemaOf(session),
   }));
+  const tables = Object.keys(schema.graceSeconds);
   if (hosts.length < members)
     throw cassandraError('CASSANDRA_RING_CHANGES', `${hosts.length} of ${members} members are ready`);
   const snapshots = await Promise.all(
@@ -43,12 +43,7 @@ const schemaPartOf = (text: Buffer): CopyPart => ({
 async function take(host: string, tables: string[], access: Access): Promise<CopyPart[]> {
   const tag = `quorate-${randomUUID()}`;
   const keyspaces = [...new Set(tables.map((table) => table.split('.')[0] ?? ''))];
-  const { tables: sizes = {} } = await askAgent(host, access, { do: 'take', tag, keyspaces }).catch(
-    (error: unknown) => {
-      throw cassandraError('CASSANDRA_AGENT_FAILED', `${host} took no snapshot: ${messageOf(error)}`);
-    },
-  );
-  // The agent has its own clock for both: if it hears of neither, the snapshot goes a little later.
+  // The agent has a clock of its own. If it is told neither, the snapshot goes a little later.
   const tell = (what: 'keep' | 'clear') =>
     askAgent(host, access, { do: what, tag }).catch((error: unknown) =>
       console.error(`${host} was not told to ${what} its snapshot: ${messageOf(error)}`),
@@ -58,7 +53,10 @@ async function take(host: string, tables: string[], access: Access): Promise<Cop
     clearInterval(keeping);
     return tell('clear');
   };
-  const filled = Object.entries(sizes).filter(([table]) => tables.includes(table));
+  const { tables: sizes = {} } = await askAgent(host, access, { do: 'take', tag, keyspaces });
+  const missing = tables.find((table) => sizes[table] === undefined);
+  if (missing) throw cassandraError('CASSANDRA_AGENT_FAILED', `${host}: its snapshot lacks ${missing}`);
+  const filled = Object.entries(sizes).filter(([table, bytes]) => tables.includes(table) && bytes > 0);
   if (filled.length === 0) await clear();
   return filled.map(([table, sizeBytes], index) => {
     async function* content() {
