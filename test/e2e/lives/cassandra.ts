@@ -37,6 +37,7 @@ export const cassandraLife: Life = {
   members: 3,
   growth: { spec: { members: 4 }, members: 4, back: { members: 3 } },
   copy: { spec: { members: 2 }, members: 2 },
+  isDrilledAlone: true,
   isSlow: true,
   upgrade: { spec: { version: newer }, version: newer },
   configChange: {

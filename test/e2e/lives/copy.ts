@@ -24,7 +24,7 @@ export async function becomesAnother(living: Living): Promise<void> {
   await own('Backup', { cluster, to: { claim: { name: claim } } });
   await until('the backup is complete', () => isComplete('backups.quorate.io'));
   await own('Restore', { backup, cluster: { name: again, spec: copy.spec } });
-  await isProven(living, backup);
+  if (!life.isDrilledAlone) await isProven(living, backup);
   await until('the other cluster is there', () => isComplete('restores.quorate.io'));
   const pods = () => seen.watched.pods(again);
   // While slots move between shards, who lists the keys of all of them may miss one.
@@ -47,6 +47,7 @@ export async function becomesAnother(living: Living): Promise<void> {
     await hasAll();
   }
   await kubectl('delete', kind, again, '--wait=false');
+  if (life.isDrilledAlone && isAlone) await isProven(living, backup);
   await kubectl('delete', 'backups.quorate.io,restores.quorate.io', backup);
   await kubectl('delete', 'pvc', claim, '--wait=false');
 }

@@ -50,6 +50,8 @@ export interface Life {
   changeAs?(endpoint: string, user: User): Promise<void>;
   /** What the cluster that a backup becomes has of its own, and how many members that makes. Without it, none is made. */
   copy?: { spec: object; members: number };
+  /** Its drill has so many members that it takes too long beside others. */
+  isDrilledAlone?: true;
   /** Who is struck first, in the engine's word for its role; without that, the first member. */
   leader?: string;
   /** Each member has data that no other one has: it has a client of its own, and what was on a lost disk is lost. */
