@@ -24,9 +24,25 @@ const probeMs = {
   replicated: { '/livez': 10_000, '/readyz': 5000 },
 } as const;
 
+const workerCounts = { small: 1, replicated: 2 };
+
+/** As the chart has it. The stand by itself takes no samples of usage. */
+const settings = { ALL_ENGINES: 'yes', QUORATE_USAGE_MS: '900000' };
+
 const events = { events: 2000, perSecond: 100 };
 
-/** What Quorate costs at rest, with each of these growing numbers of clusters, and with the last one what an event costs. */
+/** A Quorate of its own for each size and number of clusters. */
+interface Case {
+  size: Size;
+  count: number;
+  stand: Stand;
+  stop(): Promise<void>;
+}
+
+/**
+ * What Quorate costs at rest in each size with each number of clusters, and with the largest what an event costs. All rest side
+ * by side, so that it takes the time of one. Whatever keeps the machine busy is done for one at a time.
+ */
 export async function measurePrice(options: {
   programs: ProgramPaths;
   sizes: readonly Size[];
@@ -35,28 +51,39 @@ export async function measurePrice(options: {
   log: Log;
 }): Promise<void> {
   const { programs, sizes, counts, idleMs, log } = options;
-  for (const size of sizes) {
-    const dir = await mkdtemp(join(tmpdir(), 'quorate-price-'));
-    const stand = await startStand({ dir, programs, size, settings: { ALL_ENGINES: 'yes' } });
-    const probes = probe(stand, size);
-    try {
-      await stand.startWorkers(size === 'small' ? 1 : 2);
-      let first = 0;
-      for (const end of counts) {
-        await createClusters(stand, { first, end }, () => {});
-        first = end;
-        await untilResting(stand, end);
-        log(`\n${size}, ${end} clusters, at rest for ${idleMs / 1000} s`);
-        await measureRest(stand, idleMs, log);
-      }
-      log(`\n${size}, ${first} clusters, ${events.perSecond} events a second`);
-      await measureEvents(stand, first, log);
-    } finally {
-      for (const each of probes) clearInterval(each);
-      await stand.stop();
-      await rm(dir, { recursive: true, force: true });
-    }
+  await using started = new AsyncDisposableStack();
+  const cases: Case[] = [];
+  for (const size of sizes)
+    for (const count of counts)
+      cases.push(started.adopt(await startCase(programs, size, count), (each) => each.stop()));
+  await Promise.all(cases.map(({ stand, count }) => untilResting(stand, count)));
+  for (const line of await measureRest(cases, idleMs)) log(line);
+
+  const largest = cases.filter(({ count }) => count === Math.max(...counts));
+  for (const each of cases) if (!largest.includes(each)) await each.stop();
+  // Looks at a thousand clusters take a tenth of a core, which those who wait for their turn leave to who has it.
+  for (const { stand } of largest) await stand.startWorkers(0);
+  for (const { size, count, stand, stop } of largest) {
+    await stand.startWorkers(workerCounts[size]);
+    // An operator is ready before its watches stand, and of what changes until then it tells only the end.
+    await untilResting(stand, count);
+    log(`\n${size}, ${count} clusters, ${events.perSecond} events a second`);
+    await measureEvents(stand, count, log);
+    await stop();
   }
+}
+
+async function startCase(programs: ProgramPaths, size: Size, count: number): Promise<Case> {
+  await using opened = new AsyncDisposableStack();
+  const dir = await mkdtemp(join(tmpdir(), 'quorate-price-'));
+  opened.defer(() => rm(dir, { recursive: true, force: true }));
+  const stand = await startStand({ dir, programs, size, settings });
+  opened.defer(() => stand.stop());
+  for (const each of probe(stand, size)) opened.adopt(each, clearInterval);
+  await stand.startWorkers(workerCounts[size]);
+  await createClusters(stand, { first: 0, end: count }, () => {});
+  const kept = opened.move();
+  return { size, count, stand, stop: () => kept.disposeAsync() };
 }
 
 function probe(stand: Stand, size: Size): NodeJS.Timeout[] {
@@ -67,15 +94,21 @@ function probe(stand: Stand, size: Size): NodeJS.Timeout[] {
   );
 }
 
-async function measureRest(stand: Stand, overMs: number, log: Log): Promise<void> {
-  const requestCount = async () => sumOf(await stand.apiMetrics(), 'apiserver_request_total');
-  const requestsBefore = await requestCount();
-  const cpuMs = await cpuMsOver(stand, overMs / 1000, () => sleep(overMs));
-  log(line('processor, ms a second', cpuMs));
-  log(line('own memory, MiB', memoryOf(stand, ownMiB)));
-  log(line('resident memory, MiB', memoryOf(stand, residentMiB)));
-  const perHour = (((await requestCount()) - requestsBefore) * 3_600_000) / overMs;
-  log(`  requests to the API: ${perHour.toFixed(0)} an hour; load of the machine: ${loadavg()[0]}`);
+async function measureRest(cases: readonly Case[], overMs: number): Promise<string[]> {
+  const requestCount = async (stand: Stand) => sumOf(await stand.apiMetrics(), 'apiserver_request_total');
+  const measure = async ({ size, count, stand }: Case) => {
+    const requestsBefore = await requestCount(stand);
+    const cpuMs = await cpuMsOver(stand, overMs / 1000, () => sleep(overMs));
+    const perHour = (((await requestCount(stand)) - requestsBefore) * 3_600_000) / overMs;
+    return [
+      `\n${size}, ${count} clusters, at rest for ${overMs / 1000} s`,
+      line('processor, ms a second', cpuMs),
+      line('own memory, MiB', memoryOf(stand, ownMiB)),
+      line('resident memory, MiB', memoryOf(stand, residentMiB)),
+      `  requests to the API: ${perHour.toFixed(0)} an hour; load of the machine: ${loadavg()[0]}`,
+    ];
+  };
+  return (await Promise.all(cases.map(measure))).flat();
 }
 
 async function measureEvents(stand: Stand, count: number, log: Log): Promise<void> {
