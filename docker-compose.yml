@@ -87,7 +87,7 @@ services:
 
   redis:
     image: docker.io/library/redis:7.2.11-alpine
-    command: [redis-server, --appendonly, "yes", --save, "", --maxmemory-policy, noeviction]
+    command: [redis-server, --appendonly, "yes", --save, "", --maxmemory-policy, noeviction, --hz, "1"]
     volumes:
       - redis:/data
     healthcheck:

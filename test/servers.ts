@@ -50,7 +50,7 @@ const redis: ServerKind = {
   scheme: 'redis',
   arguments: (port, dir) => [
     ...['--bind', '127.0.0.1', '--port', String(port), '--dir', dir],
-    ...['--save', '', '--appendonly', 'no'],
+    ...['--save', '', '--appendonly', 'no', '--hz', '1'],
   ],
   greeting: { send: 'PING\r\n', expect: /^(\+PONG|-NOAUTH)/ },
 };

@@ -7759,6 +7759,8 @@ spec:
             - ""
             - --maxmemory-policy
             - noeviction
+            - --hz
+            - "1"
             - --protected-mode
             - "yes"
           ports:

@@ -11,12 +11,17 @@ import type { TaskData } from './task.ts';
 /** How long to wait after an error of Redis before it is asked for the next task. */
 export const retryDelayMs = 500;
 
+/** Delays end at multiples of this, so that those of many clusters share a wake-up. */
+const delayStepMs = 100;
+
 export interface Watched {
   /** The locks of the running tasks, by BullMQ's id. */
   locks: Map<string, LockWatch>;
   /** The outage of a Redis that answers, and refuses. */
   refused: Outage;
   stopping: AbortSignal;
+  /** Ends the wait for tasks of one worker. */
+  rouse(): void;
 }
 
 /**
@@ -25,6 +30,7 @@ export interface Watched {
  */
 export class LockWatchingWorker extends Worker<TaskData, Outcome> {
   readonly #watched: Watched;
+  #alarm: NodeJS.Timeout | undefined;
 
   constructor(
     name: string,
@@ -34,6 +40,21 @@ export class LockWatchingWorker extends Worker<TaskData, Outcome> {
   ) {
     super(name, process, options);
     this.#watched = watched;
+  }
+
+  /**
+   * Asked before each wait for tasks. A quiet Redis ends that wait only at its next round of chores, and ours has but one a second
+   * (`hz`), since they are most of what it costs at rest. So we keep the time ourselves.
+   */
+  protected override getBlockTimeout(blockUntilMs: number): number {
+    const seconds = super.getBlockTimeout(blockUntilMs);
+    clearTimeout(this.#alarm);
+    if (seconds > 0) {
+      const nowMs = Date.now();
+      const endMs = Math.ceil((nowMs + seconds * 1000) / delayStepMs) * delayStepMs;
+      this.#alarm = setTimeout(this.#watched.rouse, endMs - nowMs).unref();
+    }
+    return seconds;
   }
 
   /** After a refusal BullMQ would ask again at once. To it, a Redis that refuses is an empty queue. */
@@ -66,8 +87,9 @@ export class LockWatchingWorker extends Worker<TaskData, Outcome> {
     return lost;
   }
 
-  /** Stops the timer that BullMQ's own `close` leaves running when it cannot end for want of Redis. */
+  /** Stops the timers that BullMQ's own `close` leaves running when it cannot end for want of Redis. */
   abandon(): Promise<void> {
+    clearTimeout(this.#alarm);
     return this.lockManager.close();
   }
 }

@@ -120,6 +120,11 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     }
   };
 
+  /** As BullMQ tells of a new task. Where Redis is away or refuses, the wait ends by itself. */
+  const rouse = () => {
+    if (redis.status === 'ready') redis.zadd(queue.toKey('marker'), 0, '0').catch(() => {});
+  };
+
   const worker = new LockWatchingWorker(
     queueName(kube),
     process,
@@ -136,7 +141,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
       // Seconds. How long an idle worker may sleep on a connection that died without a word.
       drainDelay: 2,
     },
-    { locks, refused, stopping: stop.signal },
+    { locks, refused, stopping: stop.signal, rouse },
   );
 
   const runLater = (key: string, { againAfterMs = 0, note }: Outcome) => {

@@ -237,8 +237,8 @@ describe('the work queue', { concurrency: 4 }, () => {
         assert.ok((second?.beganMs ?? 0) - (first?.beganMs ?? 0) >= 298);
         const answer = await redisCommand(redis, `KEYS *${kube}*`);
         const keys = answer.split('\r\n').filter((line) => line.startsWith('quorate'));
-        // BullMQ's own, one each per queue, of which the log of events is cut at some hundred; and a claim for seconds.
-        const fixed = ['events', 'id', 'marker', 'meta', 'stalled-check', 'overdue'];
+        // BullMQ's own, one each per queue, of which the log of events is cut at some hundred.
+        const fixed = ['events', 'id', 'marker', 'meta', 'stalled-check'];
         assert.ok(keys.length > 0);
         assert.deepEqual(
           keys.filter((key) => !fixed.includes(key.split(':').at(-1) ?? '')),
@@ -246,6 +246,20 @@ describe('the work queue', { concurrency: 4 }, () => {
         );
       },
       async () => (left-- > 0 ? { requeueAfterMs: 300 } : {}),
+    );
+  });
+
+  test('a short delay does not wait for the chores of a quiet Redis, which come once a second', async () => {
+    await withQueue(
+      redis,
+      async ({ tasks, runs }) => {
+        await tasks.wake('etcd/a/x', { eventId: '1' });
+        await until('it ran twenty times', () => runs.length >= 20);
+        const gapsMs = runs.slice(1).map(({ beganMs }, index) => beganMs - (runs[index]?.beganMs ?? 0));
+        // Half of them, since a full machine may hold up any.
+        assert.ok(gapsMs.filter((gapMs) => gapMs < 700).length >= 10, gapsMs.join());
+      },
+      async () => ({ requeueAfterMs: 50 }),
     );
   });
 

@@ -41,7 +41,7 @@ export function redisServer({ program, port, dir, ...rest }: ServerPlace): Proce
     command: boundToUs([
       program,
       ...['--bind', '127.0.0.1', '--port', String(port), '--dir', dir],
-      ...['--protected-mode', 'yes', ...storeNothing],
+      ...['--protected-mode', 'yes', '--hz', '1', ...storeNothing],
     ]),
     ready: (_child, ended) => untilGreeted(port, 'PING\r\n', '+PONG', ended),
     ...rest,
