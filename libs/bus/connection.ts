@@ -2,15 +2,15 @@ import { type JetStreamClient, type JetStreamManager, jetstream, jetstreamManage
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import { type ServerAccess, shownUrl } from '../service/access.ts';
-import { backoffMs, wait } from '../service/backoff.ts';
+import { backoffMs, nextTickMs, wait } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
 import { createOutage, type Outage } from '../service/outage.ts';
 import { connectionOptions } from './access.ts';
 import { ensureStreams, type StreamCare } from './streams.ts';
 
 const retry = { baseMs: 100, capMs: 5000 };
-/** How often a quiet process looks whether the streams are still those it knows. */
-const checkIntervalMs = 10_000;
+/** How often a quiet process looks whether the streams are still those it knows. It also looks after every error or reconnect. */
+const checkIntervalMs = 30_000;
 /** How long the server gets to finish a deletion before we make a stream anew. */
 const settleMs = 500;
 /** How long the server may take over one answer. */
@@ -140,7 +140,7 @@ function keep(
       )
       .finally(() => {
         verifying = undefined;
-        schedule(failures === 0 ? checkIntervalMs : backoffMs(failures - 1, retry));
+        schedule(failures === 0 ? nextTickMs(checkIntervalMs) : backoffMs(failures - 1, retry));
       });
     return verifying;
   };
@@ -172,7 +172,7 @@ function keep(
   followStatus().catch((error) =>
     log.error({ reason: messageOf(error) }, 'lost sight of the NATS connection'),
   );
-  schedule(checkIntervalMs);
+  schedule(nextTickMs(checkIntervalMs));
 
   return {
     nats,

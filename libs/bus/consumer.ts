@@ -44,8 +44,9 @@ export async function consume(
       const consumer = await connection.jetstream.consumers.get(durable.stream, durable.name);
       const messages = await consumer.consume({
         max_messages: durable.prefetch,
+        // Long, for an idle process asks anew each time. No longer, or a frozen one would be given the same message again.
         // Also bounds how long a lost notice of a deleted consumer goes unseen: two missed heartbeats of half this.
-        expires: 4000,
+        expires: ackWaitMs,
         // Otherwise the library goes on asking a consumer that is no longer there.
         abort_on_missing_resource: true,
       });

@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
-import { wait } from '../service/backoff.ts';
+import { nextTickMs, wait } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
 import { keysOf, nowByRedis } from './redis.ts';
 import { addOverdueTask, type TaskQueue } from './task.ts';
@@ -39,7 +39,7 @@ export async function noteDue(
 
 /**
  * Gives a task to each key that is overdue and has none, until the signal is aborted; one whose task waits for a delay runs
- * now, since BullMQ counts delays by the clocks of workers. Of all workers one does it at a time.
+ * now, since BullMQ counts delays by the clocks of workers. Of all workers, the first to ask gets a key.
  */
 export async function chaseOverdue(options: {
   redis: Redis;
@@ -49,11 +49,10 @@ export async function chaseOverdue(options: {
   signal: AbortSignal;
 }): Promise<void> {
   const { redis, queue, kube, log, signal } = options;
-  const { due, claim } = keysOf(kube);
+  const { due } = keysOf(kube);
   while (!signal.aborted) {
     try {
-      const isOurs = (await redis.set(claim('overdue'), '1', 'PX', everyMs, 'NX')) === 'OK';
-      for (let more = isOurs; more && !signal.aborted; ) {
+      for (let more = true; more && !signal.aborted; ) {
         const keys = (await redis.eval(takeOverdue, 1, due, graceMs, pageSize)) as string[];
         await Promise.all(keys.map((key) => addOverdueTask(queue, key)));
         more = keys.length === pageSize;
@@ -62,6 +61,6 @@ export async function chaseOverdue(options: {
       // Redis is away, which the worker says; what was due then is looked for when it is back.
       log.debug({ reason: messageOf(error) }, 'overdue tasks were not looked for');
     }
-    await wait(everyMs, signal);
+    await wait(nextTickMs(everyMs), signal);
   }
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { backoffMs, wait } from './backoff.ts';
+import { backoffMs, nextTickMs, wait } from './backoff.ts';
 
 const range = { baseMs: 100, capMs: 5000 };
 
@@ -21,6 +21,12 @@ test('the delay doubles up to the cap, less at most a random half', () => {
       },
     ),
   );
+});
+
+test('chores meet at the same tick whenever they begin to wait, and none has a tick twice', () => {
+  const wokenMs = (periodMs: number, nowMs: number) => nowMs + nextTickMs(periodMs, nowMs);
+  assert.equal(wokenMs(5000, 26_300), wokenMs(30_000, 1700));
+  assert.equal(wokenMs(5000, wokenMs(5000, 0) - 1), wokenMs(10_000, 0));
 });
 
 test('a wait ends early when its signal is aborted, before or during it', async () => {

@@ -21,3 +21,12 @@ export async function wait(delayMs: number, signal?: AbortSignal): Promise<void>
     // Only the signal ends the wait early, and whoever waits looks at the signal anyway.
   }
 }
+
+/**
+ * How long it is until the process is a whole number of periods old. To wake from sleep costs more than a small chore, so
+ * chores that wait for this share their wake-ups, where one period is a multiple of the other.
+ */
+export function nextTickMs(periodMs: number, nowMs = performance.now()): number {
+  // A timer may be a millisecond early, and would then have the same tick twice.
+  return Math.ceil(periodMs - (nowMs % periodMs)) + 2;
+}

@@ -8,7 +8,7 @@ import { type ResourceDefinition, resourceTypeOf } from '../../libs/kube/definit
 import { installCrds } from '../../libs/kube/install.ts';
 import type { KubeObject, ResourceType } from '../../libs/kube/object.ts';
 import { pathOf } from '../../libs/kube/path.ts';
-import { backoffMs, wait } from '../../libs/service/backoff.ts';
+import { backoffMs, nextTickMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 import { createOutage, shareOutage } from '../../libs/service/outage.ts';
 import type { Tracing } from '../../libs/service/tracing.ts';
@@ -95,7 +95,7 @@ export async function runWatcher(options: WatcherOptions): Promise<void> {
   async function compareForEver(): Promise<void> {
     let removedBefore: number | undefined;
     for (let skipped = 0; !signal.aborted; ) {
-      await wait(backoffMs(0, { baseMs: compareMs, capMs: compareMs }), signal);
+      await wait(nextTickMs(compareMs), signal);
       if (signal.aborted || !bus.connected()) continue;
       const removed = await delivery.removedCount(signal);
       if (removed === removedBefore && skipped++ < mostSkipped) continue;

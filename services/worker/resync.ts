@@ -7,7 +7,7 @@ import type { Kube } from '../../libs/kube/kube.ts';
 import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import type { Labels } from '../../libs/kube/path.ts';
 import type { Tasks } from '../../libs/queue/tasks.ts';
-import { backoffMs, wait } from '../../libs/service/backoff.ts';
+import { nextTickMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 
 /** How often to ask whether Redis has lost what was due, in milliseconds. It costs two small requests to Redis. */
@@ -52,7 +52,7 @@ export async function resync(options: {
       // What is down is logged by whoever found it down; the turn is due again the next time.
       log.debug({ reason: messageOf(error) }, 'resync postponed');
     }
-    await wait(backoffMs(0, { baseMs: askEveryMs, capMs: askEveryMs }), signal);
+    await wait(nextTickMs(askEveryMs), signal);
   }
 }
 
