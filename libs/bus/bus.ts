@@ -6,7 +6,15 @@ import { consumeDecisions, type DecisionHandler, type DecisionMeta, laterRecords
 import type { EventEnvelope } from './envelope.ts';
 import { consumeEvents, type EventHandler } from './events.ts';
 import { type Burial, bury, publish } from './publish.ts';
-import { keptSince, lastEvents, type ReadMessage, type ReadOptions, read, removedCount } from './read.ts';
+import {
+  keptSince,
+  lastEvents,
+  lastPayload,
+  type ReadMessage,
+  type ReadOptions,
+  read,
+  removedCount,
+} from './read.ts';
 import { defaultLimits, type StreamCare, type StreamName } from './streams.ts';
 import {
   decisionSubject,
@@ -54,6 +62,8 @@ export interface Bus {
   publishDecision(kube: string, key: ClusterKey, id: string, record: object): Promise<'stored' | 'duplicate'>;
   /** Stores a sample of what the clusters of a kube use. Throws as `publishEvent` does. */
   publishUsage(kube: string, sample: object): Promise<void>;
+  /** The last of them as text. Throws BUS_UNREACHABLE. */
+  lastUsage(kube: string): Promise<string | undefined>;
   /**
    * Runs the handler on every record of a kube, in any order, until the signal is aborted. Any number of processes
    * share the records of one durable; a record comes again as an event does. After DECISION_UNREADABLE and KUBE_INVALID it
@@ -109,6 +119,7 @@ export async function connectBus(
     publishUsage: async (kube, sample) => {
       await publish(connection, { subject: usageSubject(kube), payload: encode(sample) });
     },
+    lastUsage: (kube) => lastPayload(connection, 'decisions', usageSubject(kube)),
     consumeDecisions: (consumeOptions, handler) => consumeDecisions(connection, consumeOptions, handler),
     laterRecords: (record) => laterRecords(connection, record),
     keptSince: (stream) => keptSince(connection, stream),

@@ -115,6 +115,19 @@ export async function removedCount(connection: Connection, stream: StreamName): 
   }
 }
 
+/** The last message of one subject as text, for one small request. Throws BUS_UNREACHABLE. */
+export async function lastPayload(
+  { answer, manager }: Connection,
+  stream: StreamName,
+  subject: string,
+): Promise<string | undefined> {
+  try {
+    return (await answer(manager.streams.getMessage(nameOf[stream], { last_by_subj: subject })))?.string();
+  } catch (error) {
+    throw unreachable(error);
+  }
+}
+
 /** The sequence of the last message of a filter; 0 where there is none. */
 async function lastSequence(connection: Connection, stream: StreamName, filter = '>'): Promise<number> {
   const last = await connection.answer(

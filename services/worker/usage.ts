@@ -1,6 +1,5 @@
 import { Gauge, type Registry } from 'prom-client';
 import type { Bus } from '../../libs/bus/bus.ts';
-import { usageSubject } from '../../libs/bus/subjects.ts';
 import type { Engine } from '../../libs/engine/contract.ts';
 import { describeError } from '../../libs/errors/catalogue.ts';
 import { parseKey } from '../../libs/kube/key.ts';
@@ -55,11 +54,8 @@ export async function sampleUsage(options: {
     if (!bus.connected()) continue;
     try {
       await tasks.takeTurn('usage', everyMs, store);
-      const stored = bus.read({ stream: 'decisions', filter: usageSubject(kube.id), lastOnly: true, signal });
-      for await (const { payload } of stored) {
-        const sample = readAs(usageSample, payload);
-        if (sample) latest.set(kube.id, sample);
-      }
+      const sample = readAs(usageSample, (await bus.lastUsage(kube.id)) ?? '');
+      if (sample) latest.set(kube.id, sample);
     } catch (error) {
       // What is down is logged by whoever found it down; the turn is due again the next time.
       const { retryable, message } = describeError(error);
