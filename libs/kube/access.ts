@@ -30,6 +30,9 @@ const keepAlive = {
   allowH2: false,
 } as const;
 
+/** The kernel asks the other end of a quiet connection, and gives it up 10 s later: a watch learns so of a server that is gone. */
+const probing = { keepAliveInitialDelay: 15_000 };
+
 /**
  * Reads the kubeconfig given, or else what kubectl would: `KUBECONFIG`, `~/.kube/config`, the pod's own service
  * account. Throws CONFIG_INVALID where there is nothing usable. Connections are kept and shared: the client
@@ -106,7 +109,8 @@ function connectionsFor(
   const { ca, cert, key, rejectUnauthorized, servername } = tls;
   const material = [server, proxyUrl, ca, cert, key, rejectUnauthorized, servername].map(String).join('\n');
   if (current?.material === material) return current;
-  if (!proxyUrl) return { material, dispatcher: new Agent({ ...keepAlive, connect: tls }) };
+  if (!proxyUrl)
+    return { material, dispatcher: new Agent({ ...keepAlive, connect: { ...tls, ...probing } }) };
   if (proxyUrl.startsWith('socks')) {
     throw new QuorateError('CONFIG_INVALID', 'kubeconfig: SOCKS proxies are not supported, HTTP proxies are');
   }

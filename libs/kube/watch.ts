@@ -28,7 +28,8 @@ export interface WatchOptions {
   signal: AbortSignal;
   /**
    * A watch that says nothing for so long is given up, in milliseconds. The server is asked to end every watch
-   * within a half to five sixths of this, so only a broken one stays silent.
+   * after five sixths of this, so only a broken one stays silent. By default that is before the minute after which
+   * many proxies cut a quiet connection.
    */
   silenceMs?: number;
   /** Where to tell that the API cannot be reached; for watches of one kube that share one outage. */
@@ -49,7 +50,7 @@ const settledMs = 1000;
  * error, when the signal is aborted.
  */
 export async function* watchObjects(options: WatchOptions): AsyncGenerator<Change, void> {
-  const { kube, type, namespace, labels, log, signal, silenceMs = 36_000, random = Math.random } = options;
+  const { kube, type, namespace, labels, log, signal, silenceMs = 60_000, random = Math.random } = options;
   const selector = {
     ...(namespace === undefined ? {} : { namespace }),
     ...(labels === undefined ? {} : { labels }),
@@ -72,7 +73,8 @@ export async function* watchObjects(options: WatchOptions): AsyncGenerator<Chang
       const stream = await kube.openWatch(type, {
         ...selector,
         resourceVersion: version,
-        timeoutSeconds: Math.max(1, Math.round((silenceMs / 1000) * (1 / 2 + random() / 3))),
+        // The same for all: watches that begin anew together cost far less than each on its own.
+        timeoutSeconds: Math.max(1, Math.floor((silenceMs * 5) / 6000)),
         signal: AbortSignal.any([signal, end.signal]),
       });
       const openedMs = performance.now();

@@ -118,8 +118,7 @@ describe('the list-watch loop', { concurrency: true }, () => {
     const [watch] = watchesOf(asked);
     assert.equal(watch?.searchParams.get('resourceVersion'), '7');
     assert.equal(watch?.searchParams.get('allowWatchBookmarks'), 'true');
-    const seconds = Number(watch?.searchParams.get('timeoutSeconds'));
-    assert.ok(seconds >= 30 && seconds <= 50, `${seconds}`);
+    assert.equal(watch?.searchParams.get('timeoutSeconds'), '50');
   });
 
   test('a line that comes in pieces, in the middle of a character too, is one event', async () => {

@@ -10,7 +10,8 @@ import { encoderOf } from './tables.ts';
 import { disturbed } from './watch-faults.ts';
 import { storageType, versioned } from './write.ts';
 
-const bookmarkIntervalMs = 10_000;
+/** As a real API server has it. */
+const bookmarkIntervalMs = 60_000;
 const defaultTimeoutMs = 30 * 60_000;
 /** A client that reads nothing for so long is dropped: it can list again. */
 const maxBufferedBytes = 32 * 1024 * 1024;
