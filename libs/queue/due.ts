@@ -2,7 +2,9 @@ import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import { nextTickMs, wait } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
+import { textOf } from './looks.ts';
 import { keysOf, nowByRedis } from './redis.ts';
+import type { Outcome } from './run.ts';
 import { addOverdueTask, type TaskQueue } from './task.ts';
 
 /**
@@ -17,7 +19,10 @@ const graceMs = 5000;
 const pageSize = 1000;
 
 const note = `${nowByRedis}
-return redis.call('ZADD', KEYS[1], nowMs + ARGV[2], ARGV[1])`;
+redis.call('ZADD', KEYS[1], nowMs + ARGV[2], ARGV[1])
+if not ARGV[3] then return end
+redis.call('HSET', KEYS[3], ARGV[1], ARGV[3])
+redis.call('ZADD', KEYS[2], nowMs + string.match(ARGV[3], '^%d+'), ARGV[1])`;
 
 /** Not before some time are those that it returns looked at again; a run notes anew when the next one is due. */
 const takeOverdue = `${nowByRedis}
@@ -25,16 +30,16 @@ local keys = redis.call('ZRANGEBYSCORE', KEYS[1], '-inf', nowMs - ARGV[1], 'LIMI
 for _, key in ipairs(keys) do redis.call('ZADD', KEYS[1], nowMs, key) end
 return keys`;
 
-/** Notes when the key runs again; without a time, only an event will wake it. */
+/** Notes when the key runs again, and its looks until then; without a time, only an event will wake it. */
 export async function noteDue(
   redis: Redis,
   kube: string,
   key: string,
-  afterMs: number | undefined,
+  { againAfterMs, look }: Outcome,
 ): Promise<void> {
-  const { due } = keysOf(kube);
-  if (afterMs === undefined) await redis.zrem(due, key);
-  else await redis.eval(note, 1, due, key, afterMs);
+  const { due, looks, notes } = keysOf(kube);
+  if (againAfterMs === undefined) await redis.zrem(due, key);
+  else await redis.eval(note, 3, due, looks, notes, key, againAfterMs, ...(look ? [textOf(look)] : []));
 }
 
 /**

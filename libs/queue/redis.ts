@@ -21,6 +21,10 @@ export function keysOf(kube: string) {
     wokenBy: (key: string) => `quorate-woken:${kube}:${key}`,
     /** A sorted set: cluster key, by when it is due to run again. */
     due: `quorate-due:${kube}`,
+    /** A sorted set: cluster key, by when it is due to be looked at. */
+    looks: `quorate-looks:${kube}`,
+    /** A hash: cluster key → how often it is looked at, and what a look is told. */
+    notes: `quorate-notes:${kube}`,
     /** Which run of the server the turn of that name was last had on. */
     turn: (name: string) => `quorate-turn:${kube}:${name}`,
     /** Exists from the end of a turn until the next one is due. */

@@ -3,6 +3,7 @@ import { messageOf } from '../errors/catalogue.ts';
 import { backoffMs } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
 import type { LockWatch } from './lock.ts';
+import type { Look } from './looks.ts';
 import { keysOf, nowByRedis } from './redis.ts';
 import type { TaskData, Wake } from './task.ts';
 
@@ -12,17 +13,12 @@ export interface Task {
   wokenBy: Wake[];
   /** How often the key has failed since it last succeeded. */
   failures: number;
-  /**
-   * What the last run left for this one. Only there where nothing but the delay that it asked for led to this run: no
-   * event, no failure, and no run that was cut off meanwhile.
-   */
-  note?: unknown;
 }
 
-/** When to run again if no event comes first, in milliseconds, and what to tell that run: plain JSON, and little of it. */
+/** When to run again if no event comes first, in milliseconds, and how to look at the key until then. */
 export interface Ending {
   requeueAfterMs?: number;
-  note?: unknown;
+  look?: Look;
 }
 
 /**
@@ -34,7 +30,7 @@ export type TaskHandler = (task: Task, signal: AbortSignal) => Promise<Ending>;
 /** How a run ended, as far as the queue is concerned: when to run again if no event comes, or not at all. */
 export interface Outcome {
   againAfterMs?: number;
-  note?: unknown;
+  look?: Look | undefined;
 }
 
 /**
@@ -45,10 +41,12 @@ const failureBackoff = { baseMs: 200, capMs: 30_000 };
 
 /**
  * Takes what is kept beside a task. With what woke it taken, nothing but that it is due would bring the key back if the run
- * is cut off and its worker dies then.
+ * is cut off and its worker dies then. Looks end, since the run may change what they go by.
  */
 const take = `${nowByRedis}
 redis.call('ZADD', KEYS[3], nowMs, ARGV[1])
+redis.call('ZREM', KEYS[4], ARGV[1])
+redis.call('HDEL', KEYS[5], ARGV[1])
 local failures = redis.call('HGET', KEYS[1], ARGV[1])
 local woken = redis.call('LRANGE', KEYS[2], 0, -1)
 redis.call('DEL', KEYS[2])
@@ -70,13 +68,13 @@ export async function runTask(
   const task = await takeTask(redis, kube, data);
   lock.check();
   try {
-    const { requeueAfterMs, note } = await handler(task, lock.signal);
+    const { requeueAfterMs, look } = await handler(task, lock.signal);
     lock.check();
     if (task.failures > 0) {
       await redis.hdel(failuresKey, key);
       log.info({ key, failures: task.failures }, 'runs succeed again');
     }
-    return requeueAfterMs === undefined ? {} : { againAfterMs: requeueAfterMs, note };
+    return requeueAfterMs === undefined ? {} : { againAfterMs: requeueAfterMs, look };
   } catch (error) {
     lock.check();
     const failures = await redis.hincrby(failuresKey, key, 1);
@@ -89,13 +87,21 @@ export async function runTask(
 }
 
 /** The task with what is kept beside it; whatever woke the key from now on belongs to its next run. */
-async function takeTask(redis: Redis, kube: string, { key, wake, note }: TaskData): Promise<Task> {
+async function takeTask(redis: Redis, kube: string, { key, wake }: TaskData): Promise<Task> {
   const keys = keysOf(kube);
-  const taken = await redis.eval(take, 3, keys.failures, keys.wokenBy(key), keys.due, key);
+  const taken = await redis.eval(
+    take,
+    5,
+    keys.failures,
+    keys.wokenBy(key),
+    keys.due,
+    keys.looks,
+    keys.notes,
+    key,
+  );
   const [failures, woken] = taken as [string | null, string[]];
   const wokenBy = woken.map((text): Wake => JSON.parse(text));
   // The list may have gone with an earlier run that was killed, or with Redis.
   if (wake !== undefined && !wokenBy.some(({ eventId }) => eventId === wake.eventId)) wokenBy.unshift(wake);
-  const task = { key, wokenBy, failures: Number(failures ?? 0) };
-  return wokenBy.length === 0 && task.failures === 0 && note !== undefined ? { ...task, note } : task;
+  return { key, wokenBy, failures: Number(failures ?? 0) };
 }

@@ -3,7 +3,7 @@ import { type Job, Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import type { Log } from '../service/log.ts';
-import { queueName, queuePrefix } from './redis.ts';
+import { keysOf, queueName, queuePrefix } from './redis.ts';
 
 /** What woke a task, for the record; the run reads the present and not this. */
 export interface Wake {
@@ -17,8 +17,6 @@ export interface Wake {
 export interface TaskData {
   key: string;
   wake?: Wake;
-  /** What the last run left for one that nothing but its delay leads to. */
-  note?: unknown;
 }
 
 export type TaskQueue = Queue<TaskData>;
@@ -40,24 +38,34 @@ export function openQueue(redis: Redis, kube: string, log: Log): TaskQueue {
   return queue;
 }
 
+/** How many of the last wakes a run is told about. */
+const wakesKept = 20;
+
+/** A script, since the library makes a function for each of BullMQ's scripts whenever a transaction begins. */
+const noteWake = `
+redis.call('RPUSH', KEYS[1], ARGV[1])
+return redis.call('LTRIM', KEYS[1], ARGV[2], -1)`;
+
 /**
- * A task for an event. The options are the semantics: of one key there is never more than one task that
- * waits; while it runs, one more is kept for afterwards; one that waits for a delay starts now.
+ * A task for an event, and the note of what woke it. The options are the semantics: of one key there is never more than one task
+ * that waits; while it runs, one more is kept for afterwards; one that waits for a delay starts now.
  */
-export async function addEventTask(queue: TaskQueue, key: string, wake: Wake): Promise<void> {
+export async function wakeKey(
+  { redis, queue, kube }: { redis: Redis; queue: TaskQueue; kube: string },
+  key: string,
+  wake: Wake,
+): Promise<void> {
   const deduplication = { id: key, keepLastIfActive: true, reschedule: true };
-  await queue.add('reconcile', { key, wake }, { ...taskOptions(), deduplication });
+  const noted = JSON.stringify({ ...wake, atMs: Date.now() });
+  await Promise.all([
+    redis.eval(noteWake, 1, keysOf(kube).wokenBy(key), noted, -wakesKept),
+    queue.add('reconcile', { key, wake }, { ...taskOptions(), deduplication }),
+  ]);
 }
 
 /** A task that the last run asked for. It gives way to one that exists, since that one starts earlier. */
-export async function addLaterTask(
-  queue: TaskQueue,
-  key: string,
-  delayMs: number,
-  note?: unknown,
-): Promise<void> {
-  const data: TaskData = { key, ...(note !== undefined && { note }) };
-  await queue.add('reconcile', data, { ...taskOptions(), deduplication: { id: key }, delay: delayMs });
+export async function addLaterTask(queue: TaskQueue, key: string, delayMs: number): Promise<void> {
+  await queue.add('reconcile', { key }, { ...taskOptions(), deduplication: { id: key }, delay: delayMs });
 }
 
 /** A task for a key that is overdue. One that waits for a delay starts now; any other stays as it is. */

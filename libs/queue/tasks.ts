@@ -1,7 +1,8 @@
 import type { ServerAccess } from '../service/access.ts';
 import type { Log } from '../service/log.ts';
+import { lookLateMs } from './looks.ts';
 import { answered, keysOf, openRedis } from './redis.ts';
-import { addEventTask, addLaterTask, openQueue, type TaskJob, type Wake } from './task.ts';
+import { addLaterTask, openQueue, type TaskJob, type Wake, wakeKey } from './task.ts';
 import { type Turn, takeTurn } from './turn.ts';
 
 /**
@@ -22,18 +23,10 @@ export interface Tasks {
   connected(): boolean;
   /** How many keys wait, run, and wait for a delay. */
   counts(): Promise<{ waiting: number; running: number; delayed: number }>;
-  /** For how long the key that is next in turn has waited for a worker, in milliseconds; 0 where none waits. */
+  /** For how long the key that is next in turn has waited for a worker, to run or to be looked at, in milliseconds; 0 where none waits. */
   longestWaitMs(): Promise<number>;
   close(): Promise<void>;
 }
-
-/** How many of the last wakes a run is told about. */
-const wakesKept = 20;
-
-/** A script, since the library makes a function for each of BullMQ's scripts whenever a transaction begins. */
-const noteWake = `
-redis.call('RPUSH', KEYS[1], ARGV[1])
-return redis.call('LTRIM', KEYS[1], ARGV[2], -1)`;
 
 /** Connects in the background; a Redis that is not there shows as QUEUE_UNREACHABLE in each call. */
 export function connectTasks(
@@ -63,14 +56,8 @@ export function connectTasks(
   const keys = keysOf(kube);
   return {
     async wake(key, wake) {
-      const woken = keys.wokenBy(key);
       await tried;
-      await answered(
-        Promise.all([
-          redis.eval(noteWake, 1, woken, JSON.stringify({ ...wake, atMs: Date.now() }), -wakesKept),
-          addEventTask(queue, key, wake),
-        ]),
-      );
+      await answered(wakeKey({ redis, queue, kube }, key, wake));
     },
     async ensure(key) {
       await tried;
@@ -102,7 +89,8 @@ export function connectTasks(
         const wokenMs = first === null ? undefined : (JSON.parse(first) as Wake).atMs;
         return Math.min(job.timestamp + (job.opts.delay ?? 0), wokenMs ?? Number.POSITIVE_INFINITY);
       });
-      return Math.max(0, Date.now() - Math.min(...(await Promise.all(sinceMs))));
+      const runLateMs = Date.now() - Math.min(...(await Promise.all(sinceMs)));
+      return Math.max(runLateMs, await answered(lookLateMs(redis, kube)));
     },
     async close() {
       await queue.close();

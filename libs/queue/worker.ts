@@ -8,14 +8,17 @@ import { createOutage, type Outage, shareOutage } from '../service/outage.ts';
 import { LockWatchingWorker, retryDelayMs, tellRefusal } from './bull-worker.ts';
 import { chaseOverdue, noteDue } from './due.ts';
 import { type LockWatch, watchLock } from './lock.ts';
+import { type LookHandler, lookForEver } from './looks.ts';
 import { openRedis, queueName, queuePrefix, refusalOf } from './redis.ts';
 import { type Outcome, runTask, type TaskHandler } from './run.ts';
 import { addLaterTask, openQueue, type TaskData } from './task.ts';
 
 export interface WorkerOptions extends ServerAccess {
   kube: string;
-  /** How many keys run at once in this process. */
+  /** How many keys run at once in this process; as many more are looked at. */
   concurrency: number;
+  /** Makes the looks that runs ask for; without it, each is a run. */
+  look?: LookHandler;
   log: Log;
   /** Where to tell that Redis is away or refuses, for workers of one process that share one outage. */
   outage?: Outage;
@@ -49,7 +52,7 @@ const confirmTimeoutMs = 2000;
  * gone; writes need preconditions anyway.
  */
 export function startWorker(options: WorkerOptions, handler: TaskHandler): QueueWorker {
-  const { url, kube, concurrency, log, random = Math.random } = options;
+  const { url, kube, concurrency, log, random = Math.random, look = async () => 'unknown' } = options;
   const { lockDurationMs = 10_000, stalledIntervalMs = 3000, closeTimeoutMs = 20_000 } = options;
   const { outage = createOutage(log, 'Redis', url) } = options;
   const ownOutage = shareOutage(outage);
@@ -95,15 +98,12 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
       await before?.ended;
       // BullMQ knows locks by the id of their task: with the end of that run it has stopped to renew this one's, too.
       if (before?.id === id) throw new Error('its last run here outlived its lock');
-      const { note: _note, ...data } = job.data;
-      // A run that was cut off may have taken with it what woke it.
-      const given = job.attemptsStarted > 1 ? data : job.data;
-      const outcome = await runTask({ redis, kube, log: sparing, random }, given, lock, (task, signal) => {
+      const outcome = await runTask({ redis, kube, log: sparing, random }, job.data, lock, (task, signal) => {
         // To take it was to write: Redis accepts that again.
         refused.end();
         return handler(task, signal);
       });
-      await noteDue(redis, kube, key, outcome.againAfterMs);
+      await noteDue(redis, kube, key, outcome);
       return outcome;
     } catch (error) {
       warn(error, key, 'a run was cut off; the key runs again');
@@ -144,8 +144,8 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     { locks, refused, stopping: stop.signal, rouse },
   );
 
-  const runLater = (key: string, { againAfterMs = 0, note }: Outcome) => {
-    const request: Promise<void> = addLaterTask(queue, key, againAfterMs, note)
+  const runLater = (key: string, { againAfterMs = 0 }: Outcome) => {
+    const request: Promise<void> = addLaterTask(queue, key, againAfterMs)
       .catch((error) => warn(error, key, 'a requeue was lost, and is made up for when it is overdue'))
       .finally(() => requests.delete(request));
     requests.add(request);
@@ -165,6 +165,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
   });
   worker.run().catch((error) => log.error({ reason: messageOf(error) }, 'the queue worker ended'));
   const chasing = chaseOverdue({ redis, queue, kube, log, signal: stop.signal });
+  const looking = lookForEver({ redis, queue, kube, concurrency, log: sparing, signal: stop.signal }, look);
 
   return {
     cutOffCount: () => cutOff,
@@ -177,7 +178,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
         await endsWithin(runsEnded(), abortGraceMs);
       }
       // What Redis has not confirmed by then is cut off: the locks run out and another worker takes over.
-      await endsWithin(Promise.all([closed, chasing]), confirmTimeoutMs);
+      await endsWithin(Promise.all([closed, chasing, looking]), confirmTimeoutMs);
       for (const connection of [redis, ...copies]) connection.disconnect();
       await worker.abandon();
     },

@@ -14,15 +14,10 @@ const looks = createLooks({
   random: () => 0,
 });
 
-/** The run that comes when the delay of this one is over. */
-const later = ({ requeueAfterMs = 0, note }: Ending) => {
-  state.nowMs += requeueAfterMs;
-  // As Redis keeps it.
-  return looks.look(
-    engine,
-    { key: 'k', wokenBy: [], failures: 0, note: JSON.parse(JSON.stringify(note)) },
-    signal,
-  );
+/** The next look, with the note as Redis keeps it. */
+const later = ({ look }: Ending, by = engine) => {
+  state.nowMs += look?.everyMs ?? 0;
+  return looks.look(by, JSON.parse(JSON.stringify(look?.note)), signal);
 };
 
 const resting = () => looks.after(engine, pass({ members: calm }));
@@ -35,56 +30,41 @@ beforeEach(() => {
 
 describe('looks', () => {
   test('follow a pass that found a cluster at rest, one after the other, until a pass is due', async () => {
-    let ending: Ending = resting();
+    const ending = resting();
+    assert.equal(ending.requeueAfterMs, 0.75 * periodMs);
     let count = 0;
-    for (;;) {
-      assert.ok((ending.requeueAfterMs ?? 0) <= 10_000);
-      const looked = await later(ending);
-      if (looked === undefined) break;
-      assert.ok(!('changed' in looked));
-      ending = looked;
-      count++;
-    }
+    while ((await later(ending)) === 'same') count++;
     assert.equal(state.nowMs, 0.75 * periodMs);
     assert.equal(count, state.nowMs / 10_000 - 1);
     assert.deepEqual([...new Set(state.counted)], ['test same']);
   });
 
-  test('give way to a pass within a minute where something is read that no event tells of', async () => {
+  test('give way to a pass within a minute where something is read that no event tells of', () => {
     const reading = {
       ...engine,
       look: { ...(engine.look as NonNullable<typeof engine.look>), isUnwatched: () => true },
     };
-    let ending: Awaited<ReturnType<typeof later>> = looks.after(reading, pass({ members: calm }));
-    while (ending !== undefined && !('changed' in ending)) ending = await later(ending);
-    assert.equal(state.nowMs, 45_000);
+    assert.equal(looks.after(reading, pass({ members: calm })).requeueAfterMs, 45_000);
   });
 
   test('name what has changed, for a pass', async () => {
     says.set('at b', 'leads');
-    assert.deepEqual(await later(resting()), { changed: ['b'] });
+    assert.deepEqual(await later(resting()), { eventId: 'look/b' });
     assert.deepEqual(state.counted, ['test changed']);
   });
 
   test('give way to a pass where another version, or nobody known, has left the note', async () => {
     const ending = resting();
     const newer = { ...engine, version: engine.version + 1 };
-    const task = { key: 'k', wokenBy: [], failures: 0, note: ending.note };
-    assert.equal(await looks.look(newer, task, signal), undefined);
-    assert.equal(await later({ ...ending, note: 'anything' }), undefined);
-    const { note: _note, ...without } = ending;
-    assert.equal(
-      await looks.look(engine, { key: 'k', wokenBy: [], failures: 0, ...without }, signal),
-      undefined,
-    );
+    assert.equal(await later(ending, newer), 'unknown');
+    for (const note of ['anything', null]) assert.equal(await looks.look(engine, note, signal), 'unknown');
   });
 
   test('give way to a pass where the next one would be later than one may be', async () => {
-    const { note } = resting();
-    const task = { key: 'k', wokenBy: [], failures: 0, note };
-    assert.notEqual(await looks.look(engine, task, signal), undefined);
+    const ending = resting();
+    assert.equal(await later(ending), 'same');
     state.nowMs = -periodMs;
-    assert.equal(await looks.look(engine, task, signal), undefined);
+    assert.equal(await later(ending), 'unknown');
   });
 
   test('do not follow a pass after which something is due: that asks for another pass', () => {
@@ -102,7 +82,7 @@ describe('looks', () => {
   });
 
   test('are as often as a plan wants to be made again, where that is oftener', () => {
-    const after = (everyMs: number) => looks.after(engine, pass({ members: calm, everyMs })).requeueAfterMs;
+    const after = (everyMs: number) => looks.after(engine, pass({ members: calm, everyMs })).look?.everyMs;
     assert.deepEqual([after(30_000), after(2000)], [10_000, 2000]);
   });
 });

@@ -6,6 +6,7 @@ import type { Scope } from '../../libs/engine/scope.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import { type ClusterKey, parseKey } from '../../libs/kube/key.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
+import type { LookHandler } from '../../libs/queue/looks.ts';
 import type { TaskHandler } from '../../libs/queue/run.ts';
 import type { Log } from '../../libs/service/log.ts';
 import type { Tracing } from '../../libs/service/tracing.ts';
@@ -16,7 +17,7 @@ import { startPassSpan } from './spans.ts';
 const unrecordedMs = 10_000;
 
 /**
- * Runs one pass per task, or a look where that will do, and hands on the decision record of each pass. A pass that ended
+ * Runs one pass per task, and hands on the decision record of each pass. A pass that ended
  * with an error fails the task: it backs off.
  */
 export function reconcile(options: {
@@ -44,9 +45,6 @@ export function reconcile(options: {
       log.debug({ key: task.key }, 'task dropped: its namespace is not looked after here');
       return {};
     }
-    const looked = await looks.look(engine, task, signal);
-    if (looked && !('changed' in looked)) return looked;
-    const lookedAt = looked ? [`look/${looked.changed.join(',')}`] : [];
     const [parent, ...links] = task.wokenBy.flatMap(({ traceparent }) => traceparent ?? []).reverse();
     const span = startPassSpan(tracing, { parent, links, startMs: Date.now() });
     const { traceId, spanId, sampled } = span.context;
@@ -55,7 +53,7 @@ export function reconcile(options: {
       kube,
       key,
       scope,
-      wokenBy: [...task.wokenBy.map((wake) => wake.eventId), ...lookedAt],
+      wokenBy: task.wokenBy.map((wake) => wake.eventId),
       failures: task.failures,
       id: randomUUID(),
       traceId,
@@ -79,5 +77,23 @@ export function reconcile(options: {
     return isRecorded
       ? ending
       : { requeueAfterMs: Math.min(ending.requeueAfterMs ?? unrecordedMs, unrecordedMs) };
+  };
+}
+
+/** Looks at a cluster between its passes. One that is not looked after here is left to its task, which is dropped. */
+export function lookAt({
+  engines,
+  scope,
+  looks,
+}: {
+  engines: Engine[];
+  scope: Scope;
+  looks: Looks;
+}): LookHandler {
+  return async (text, note, signal) => {
+    const key = parseKey(text);
+    const engine = engines.find(({ name }) => name === key?.engine);
+    if (!key || !engine || scope.namespaces?.includes(key.namespace) === false) return 'unknown';
+    return looks.look(engine, note, signal);
   };
 }

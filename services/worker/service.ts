@@ -17,7 +17,7 @@ import { dispatch } from './dispatch.ts';
 import { createLooks } from './look.ts';
 import { workerMetrics } from './metrics.ts';
 import { openOutbox } from './outbox.ts';
-import { reconcile } from './reconcile.ts';
+import { lookAt, reconcile } from './reconcile.ts';
 import { resync } from './resync.ts';
 import type { workerSettings } from './settings.ts';
 import { sampleUsage, usageMetrics } from './usage.ts';
@@ -61,14 +61,15 @@ export function workerService(engines: Engine[]): Service<typeof workerSettings>
       const wake = (key: string) => tasks.wake(key, { eventId: 'record/late' });
       const outbox = opened.adopt(openOutbox(bus, wake, kubeLog), (each) => each.close());
       const counts = opened.adopt(observed(kube.id, tasks), (each) => each.end());
+      const scope = {
+        namespaces: kube.namespaces,
+        annotatedOnly: config.QUORATE_CLUSTER_WIDE === 'annotated',
+        channel: config.QUORATE_CHANNEL,
+      };
+      const looks = createLooks({ periodMs, count: counts.look });
+      const look = lookAt({ engines, scope, looks });
       const pass = reconcile({
-        ...{ kube, engines, worker: instance, digestKey, tracing, log: kubeLog },
-        scope: {
-          namespaces: kube.namespaces,
-          annotatedOnly: config.QUORATE_CLUSTER_WIDE === 'annotated',
-          channel: config.QUORATE_CHANNEL,
-        },
-        looks: createLooks({ periodMs, count: counts.look }),
+        ...{ kube, engines, scope, looks, worker: instance, digestKey, tracing, log: kubeLog },
         record(key, decision, signal) {
           counts.pass(decision);
           return outbox.send(key, decision, signal);
@@ -80,6 +81,7 @@ export function workerService(engines: Engine[]): Service<typeof workerSettings>
             ...redis,
             outage: redisOutage,
             concurrency: config.QUORATE_CONCURRENCY,
+            look: (key, ...given) => health.work(`the look at ${kube.id}: ${key}`, () => look(key, ...given)),
             lockDurationMs: lockMs,
             stalledIntervalMs: Math.round(lockMs / 2),
             closeTimeoutMs: finishPassMs,

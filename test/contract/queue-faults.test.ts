@@ -171,37 +171,6 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       ),
     ));
 
-  test('what was left for a run that was then cut off is not told to the one that makes up for it', () =>
-    withRedis(async (redis) => {
-      const kube = `note-${process.pid}-${redis.port}`;
-      const leave = async () => ({ requeueAfterMs: 200, note: { left: 1 } });
-      await withQueue(
-        redis,
-        async ({ tasks }) => {
-          await tasks.wake('etcd/a/x', { eventId: '1' });
-          await until('it is due again', async () => (await tasks.counts()).delayed === 1);
-        },
-        leave,
-        { kube, ...longLock },
-      );
-      await withWorkerProcess(redis, kube, async ({ child, output }) => {
-        await until('the process took it', () => output().includes('began etcd/a/x'));
-        child.kill('SIGKILL');
-      });
-      await withQueue(
-        redis,
-        async ({ runs }) => {
-          await until('another took over, and went on', () => runs.length === 2);
-          assert.deepEqual(
-            runs.map(({ note }) => note),
-            [undefined, { left: 1 }],
-          );
-        },
-        leave,
-        { kube, ...longLock },
-      );
-    }));
-
   test('a requeue that got lost is made up for', () =>
     withRedis((redis) =>
       withQueue(

@@ -278,34 +278,6 @@ describe('the work queue', { concurrency: 4 }, () => {
     );
   });
 
-  test('a run gets what the last one left for it, unless anything but its delay led to it', async () => {
-    await withQueue(
-      redis,
-      async ({ tasks, runs }) => {
-        await tasks.wake('etcd/a/x', { eventId: '1' });
-        await until('it ran three times', () => runs.length === 3);
-        assert.deepEqual(
-          runs.map(({ note }) => note),
-          [undefined, { left: 1 }, { left: 2 }],
-        );
-        await until('it waits for the hour', async () => (await tasks.counts()).delayed === 1);
-        await tasks.wake('etcd/a/x', { eventId: '2' });
-        await until('it ran again', () => runs.length === 4);
-        assert.equal(runs[3]?.note, undefined);
-        assert.equal(runs[3]?.failures, 0);
-        await until('it failed', () => runs.length === 5);
-        assert.equal(runs[4]?.note, undefined);
-        await idle(tasks);
-      },
-      async ({ note, wokenBy, failures }) => {
-        if (failures > 0) return {};
-        if (wokenBy[0]?.eventId === '2') throw new Error('refused');
-        const left = ((note as { left: number } | undefined)?.left ?? 0) + 1;
-        return { requeueAfterMs: left < 3 ? 10 : 3_600_000, note: { left } };
-      },
-    );
-  });
-
   test('a key that has a task keeps it, and one that has none gets one', async () => {
     await withQueue(
       redis,
