@@ -20,6 +20,7 @@ test('a process loads nothing large that it may never need', async () => {
     ...[
       'mongodb/',
       'mysql2/',
+      '@grpc/',
       '@platformatic/kafka/',
       '@peculiar/',
       '@aws-sdk/',

@@ -1,16 +1,7 @@
-import { join } from 'node:path';
-import {
-  type ChannelCredentials,
-  type ChannelOptions,
-  Client,
-  connectivityState,
-  credentials,
-  Metadata,
-  type ServiceError,
-} from '@grpc/grpc-js';
-import { loadSync, type MethodDefinition, type ServiceDefinition } from '@grpc/proto-loader';
+import type { ChannelCredentials, ChannelOptions, Client, ServiceError } from '@grpc/grpc-js';
 import { limitConnecting } from './connecting.ts';
 import { toEtcdError } from './errors.ts';
+import { grpc, methodOf } from './grpc.ts';
 import {
   type EtcdKeyValue,
   type EtcdMember,
@@ -103,12 +94,6 @@ export type Connect = typeof connectEtcd;
 
 limitConnecting();
 
-const definitions = loadSync(join(import.meta.dirname, 'rpc.proto'), {
-  longs: String,
-  enums: String,
-  defaults: true,
-});
-
 const channelOptions: ChannelOptions = {
   // A client's connection is its own: with the shared pool a new client would inherit the old one's back-off.
   'grpc.use_local_subchannel_pool': 1,
@@ -123,8 +108,7 @@ const channelOptions: ChannelOptions = {
 };
 
 /** Makes a member without a leader refuse at once instead of letting the call wait for its deadline. */
-const requireLeader = new Metadata();
-requireLeader.set('hasleader', 'true');
+const requireLeader = { hasleader: 'true' };
 
 /** How a client speaks TLS to a member. All texts are PEM. */
 export interface ClientTls {
@@ -138,6 +122,7 @@ export interface ClientTls {
 }
 
 function credentialsFor(tls: ClientTls | undefined): [ChannelCredentials, ChannelOptions] {
+  const { credentials } = grpc();
   if (!tls) return [credentials.createInsecure(), channelOptions];
   const [key, certificate] = [tls.key, tls.certificate].map((pem) => (pem ? Buffer.from(pem) : null));
   const named = { 'grpc.ssl_target_name_override': tls.name, 'grpc.default_authority': tls.name };
@@ -149,7 +134,7 @@ function credentialsFor(tls: ClientTls | undefined): [ChannelCredentials, Channe
 
 /** The connection to the member at `host:port`, without TLS unless told how. */
 export const openClient = (endpoint: string, tls?: ClientTls): Client =>
-  new Client(endpoint, ...credentialsFor(tls));
+  new (grpc().Client)(endpoint, ...credentialsFor(tls));
 
 /**
  * A client of the member at `endpoint` (`host:port`), without TLS unless told how. It connects with the first call, so it never
@@ -162,7 +147,9 @@ export function connectEtcd(
   const { timeoutMs = 2000, signal, tls } = options;
   const client = openClient(endpoint, tls);
 
-  function call<Reply>(service: string, name: string, request: object, metadata = new Metadata()) {
+  function call<Reply>(service: string, name: string, request: object, headers = {}) {
+    const { Metadata, connectivityState } = grpc();
+    const metadata = Metadata.fromHttp2Headers(headers);
     const method = methodOf(service, name);
     return new Promise<Reply>((resolve, reject) => {
       signal?.throwIfAborted();
@@ -250,10 +237,4 @@ export function connectEtcd(
     },
     close: () => client.close(),
   };
-}
-
-export function methodOf(service: string, name: string): MethodDefinition<object, object> {
-  const method = (definitions[`etcdserverpb.${service}`] as ServiceDefinition | undefined)?.[name];
-  if (method === undefined) throw new Error(`rpc.proto has no ${service}.${name}`);
-  return method;
 }

@@ -1,5 +1,5 @@
-import { status } from '@grpc/grpc-js';
 import { entry, errorsOf, type QuorateError } from '../../../errors/catalogue.ts';
+import { grpc } from './grpc.ts';
 
 /** The errors of etcd's members. */
 const entries = {
@@ -128,6 +128,7 @@ export function toEtcdError(
 function codeOf(failure: CallFailure, connected: boolean): EtcdErrorCode {
   const meaning = meanings[failure.details];
   if (meaning !== undefined) return meaning;
+  const { status } = grpc();
   if (failure.code === status.DEADLINE_EXCEEDED) return connected ? 'ETCD_TIMEOUT' : 'ETCD_UNREACHABLE';
   // Any other UNAVAILABLE that does not come from etcd itself is the transport's.
   const fromEtcd = failure.details.startsWith('etcdserver:');

@@ -2,8 +2,9 @@ import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import type { Client, ClientReadableStream, ServiceError } from '@grpc/grpc-js';
 import type { WholeCheck } from '../../../engine/copying.ts';
-import { type ClientTls, methodOf, openClient } from './client.ts';
+import { type ClientTls, openClient } from './client.ts';
 import { etcdError, toEtcdError } from './errors.ts';
+import { methodOf } from './grpc.ts';
 
 /** How long a member may take to count, or to hear from the others, in milliseconds. */
 const countTimeoutMs = 5000;
