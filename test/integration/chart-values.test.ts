@@ -33,6 +33,19 @@ describe('the values of the chart', () => {
     assert.deepEqual(urls, ['nats://127.0.0.1:4222', 'redis://127.0.0.1:6379']);
   });
 
+  test('keeps the history on a volume, which outlives containers, and by default on a claim, which outlives the pod', async () => {
+    const volumeOfStore = async (values: object) => {
+      const objects = await render(values);
+      const folder = /store_dir: ([\w/]+)/.exec(JSON.stringify(objects))?.[1];
+      const pod = workloadsOf(objects)[0]?.spec.template.spec;
+      const mounts = pod?.containers.find(({ name }) => name === 'nats')?.volumeMounts;
+      const mount = mounts?.find(({ mountPath }) => mountPath === folder);
+      return pod?.volumes?.find(({ name }) => name === mount?.name) ?? {};
+    };
+    assert.ok('persistentVolumeClaim' in (await volumeOfStore({})));
+    assert.ok('emptyDir' in (await volumeOfStore({ nats: { persistence: { enabled: false } } })));
+  });
+
   test('gives the operator the settings of a worker, and the same roles and claim in both sizes', async () => {
     const [small = [], large = []] = await Promise.all(
       [{}, replicated].map((size) =>
