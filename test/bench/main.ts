@@ -10,6 +10,7 @@ import { installedImages } from '../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { measureBackup } from './backup.ts';
 import { compareWithLimit } from './compare.ts';
+import { measureHeap } from './heap.ts';
 import { measureLoad } from './load/load.ts';
 import { withNamespace } from './namespace.ts';
 import { measurePrice } from './price/price.ts';
@@ -24,7 +25,9 @@ import { measureSandbox } from './sandbox.ts';
  * clusters with 1, 2, 4 and 8 workers, some 35 minutes. CLUSTERS=1000 WORKERS=1,8 measures only those.
  *
  * `npm run bench -- price` measures what Quorate costs at rest, in both sizes and with 1, 10 and 1,000 clusters, for an hour
- * each, and what an event costs. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
+ * and side by side, and then what an event costs. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
+ *
+ * `npm run bench -- heap` says what is in the heap of an idle worker.
  *
  * `npm run bench -- backup` measures what a backup of 1 GiB and the way back cost.
  */
@@ -36,6 +39,7 @@ try {
   log(`${cpus().length} cores, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, Node ${process.version}`);
   if (process.argv[2] === 'load') await load();
   else if (process.argv[2] === 'price') await price();
+  else if (process.argv[2] === 'heap') await measureHeap(await ownServers(), log);
   else if (process.argv[2] === 'backup') await measureBackup(log);
   else await members();
 } finally {
@@ -46,8 +50,12 @@ function numbers(name: string, standard: string): number[] {
   return (process.env[name] ?? standard).split(',').map(Number);
 }
 
+function ownServers() {
+  return ensurePrograms(programsNeeded({ kube: false, nats: false, redis: false }), log);
+}
+
 async function price(): Promise<void> {
-  const programs = await ensurePrograms(programsNeeded({ kube: false, nats: false, redis: false }), log);
+  const programs = await ownServers();
   const sizes = z
     .array(z.enum(['small', 'replicated']))
     .parse((process.env['SIZES'] ?? 'small,replicated').split(','));
@@ -60,7 +68,7 @@ async function price(): Promise<void> {
 }
 
 async function load(): Promise<void> {
-  const programs = await ensurePrograms(programsNeeded({ kube: false, nats: false, redis: false }), log);
+  const programs = await ownServers();
   const sizes = numbers('CLUSTERS', '100,1000,10000');
   await measureLoad({ programs, sizes, workers: numbers('WORKERS', '1,2,4,8'), log });
 }

@@ -1,0 +1,80 @@
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { ProgramPaths } from '../../services/cli/toolchain/programs.ts';
+import { startStand } from '../pipeline/stand.ts';
+import { until } from '../wait.ts';
+import { createClusters } from './load/clusters.ts';
+import { untilResting } from './load/passes.ts';
+import { ownMiB } from './memory.ts';
+
+/** V8's format: all nodes in one list of numbers, so many for each, and their edges in another, in the order of the nodes. */
+interface Snapshot {
+  snapshot: {
+    meta: { node_fields: string[]; node_types: [string[]]; edge_fields: string[]; edge_types: [string[]] };
+  };
+  nodes: number[];
+  edges: number[];
+  strings: string[];
+}
+
+const clusterCount = 10;
+const mebibyte = 1024 * 1024;
+
+/** Takes a heap snapshot of a worker with all engines whose clusters rest, and says what is in it. */
+export async function measureHeap(programs: ProgramPaths, log: (line: string) => void): Promise<void> {
+  await using opened = new AsyncDisposableStack();
+  const dir = await mkdtemp(join(tmpdir(), 'quorate-heap-'));
+  opened.defer(() => rm(dir, { recursive: true, force: true }));
+  const stand = await startStand({ dir, programs, settings: { ALL_ENGINES: 'yes' } });
+  opened.defer(() => stand.stop());
+  // The first fills the cache of compiled code, which the image brings.
+  await stand.startWorkers(1);
+  const options = `--max-old-space-size=256 --max-semi-space-size=16 --heapsnapshot-signal=SIGUSR2 --diagnostic-dir=${dir}`;
+  await stand.startWorkers(1, () => ({ NODE_OPTIONS: options }));
+  await createClusters(stand, { first: 0, end: clusterCount }, () => {});
+  await untilResting(stand, clusterCount);
+  const worker = stand.process('worker-1');
+  log(`an idle worker with ${clusterCount} clusters has ${ownMiB(worker.pid).toFixed(1)} MiB of its own`);
+  worker.kill('SIGUSR2');
+  const name = await until('a snapshot is begun', async () =>
+    (await readdir(dir)).find((each) => each.endsWith('.heapsnapshot')),
+  );
+  // It does nothing else until that is written.
+  await until('it answers again', async () => (await stand.statusAt(worker.name, '/livez')) === 200);
+  const { byKind, byPackage } = summarise(JSON.parse(await readFile(join(dir, name), 'utf8')));
+  for (const line of [...tableOf('what is alive', byKind), ...tableOf('of it texts of modules', byPackage)])
+    log(line);
+}
+
+/** Bytes by the kind of thing, and those of the texts of modules by package: V8 keeps them, to compile a function when it is first called. */
+function summarise({ snapshot: { meta }, nodes, edges, strings }: Snapshot) {
+  const ofNode = (at: number, field: string) => nodes[at + meta.node_fields.indexOf(field)] ?? 0;
+  const ofEdge = (at: number, field: string) => edges[at + meta.edge_fields.indexOf(field)] ?? 0;
+  const [byKind, byPackage] = [new Map<string, number>(), new Map<string, number>()];
+  const add = (sums: Map<string, number>, name: string, bytes: number) =>
+    sums.set(name, (sums.get(name) ?? 0) + bytes);
+  for (let node = 0, edge = 0; node < nodes.length; node += meta.node_fields.length) {
+    const kind = meta.node_types[0][ofNode(node, 'type')] ?? '';
+    add(byKind, kind, ofNode(node, 'self_size'));
+    const path = strings[ofNode(node, 'name')] ?? '';
+    for (let left = ofNode(node, 'edge_count'); left > 0; left--, edge += meta.edge_fields.length) {
+      if (kind !== 'code' || meta.edge_types[0][ofEdge(edge, 'type')] !== 'internal') continue;
+      if (strings[ofEdge(edge, 'name_or_index')] === 'source')
+        add(byPackage, packageOf(path), ofNode(ofEdge(edge, 'to_node'), 'self_size'));
+    }
+  }
+  return { byKind, byPackage };
+}
+
+const packageOf = (path: string): string =>
+  /.*node_modules\/((@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? (path.startsWith('node:') ? 'Node' : 'Quorate');
+
+function tableOf(title: string, bytesOf: Map<string, number>): string[] {
+  const line = (name: string, bytes: number) =>
+    `${name.padEnd(36)}${(bytes / mebibyte).toFixed(1).padStart(6)}`;
+  const sorted = [...bytesOf].sort(([, one], [, other]) => other - one);
+  const allBytes = sorted.reduce((sum, [, bytes]) => sum + bytes, 0);
+  const large = sorted.filter(([, bytes]) => bytes >= mebibyte / 10);
+  return ['', line(`${title}, MiB`, allBytes), ...large.map(([name, bytes]) => line(`  ${name}`, bytes))];
+}
