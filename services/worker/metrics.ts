@@ -70,7 +70,7 @@ export function workerMetrics(
   });
   new Gauge({
     name: 'quorate_task_age_seconds',
-    help: 'How long the next task in the queue of a kube has waited for a worker, 0 where none waits; the same from every worker',
+    help: 'How long the next task or look in the queue of a kube has waited for a worker, 0 where none waits; the same from every worker',
     labelNames: ['kube'],
     registers,
     collect() {

@@ -6,7 +6,7 @@ import type { Cluster } from './clusters.ts';
 const drainLimitMs = 600_000;
 const keepUpLimitMs = 120_000;
 
-/** Of very many clusters, so many are being looked at, or have their pass, all the time. */
+/** Of very many clusters, so many have their pass all the time. */
 const fewOf = (clusters: number): number => Math.floor(clusters / 200);
 
 /** Whether hardly a cluster waits for a worker; where not, that is said a moment later. */
@@ -17,10 +17,10 @@ async function isQuiet({ tasks }: Stand, clusters: number): Promise<boolean> {
   return isSo;
 }
 
-/** Whether the workers have the time to look at all clusters: where not, ever more of them wait for that. */
+/** Whether the workers have the time to look at all clusters: where not, they wait ever longer for that. */
 export async function keepUp(stand: Stand, clusters: number): Promise<boolean> {
-  const endMs = performance.now() + keepUpLimitMs;
-  while (performance.now() < endMs) if (await isQuiet(stand, clusters)) return true;
+  for (const endMs = performance.now() + keepUpLimitMs; performance.now() < endMs; await sleep(100))
+    if ((await isQuiet(stand, clusters)) && (await stand.tasks.longestWaitMs()) < 1000) return true;
   return false;
 }
 
