@@ -28,8 +28,8 @@ export interface WatchOptions {
   signal: AbortSignal;
   /**
    * A watch that says nothing for so long is given up, in milliseconds. The server is asked to end every watch
-   * after five sixths of this, so only a broken one stays silent. By default that is before the minute after which
-   * many proxies cut a quiet connection.
+   * after five sixths of this, so only a broken one stays silent. One that is cut after a third of this in
+   * silence counts as ended in order.
    */
   silenceMs?: number;
   /** Where to tell that the API cannot be reached; for watches of one kube that share one outage. */
@@ -129,10 +129,13 @@ async function* eventsOf(
   const lines = readLines(stream);
   for (;;) {
     const silence = setTimeout(() => end.abort(), silenceMs);
+    const sinceMs = performance.now();
     let next: IteratorResult<string, void>;
     try {
       next = await lines.next();
     } catch (error) {
+      // So a proxy ends a quiet connection. If the server is gone instead, the next watch finds that.
+      if (!end.signal.aborted && performance.now() - sinceMs >= silenceMs / 3) return;
       const cause = end.signal.aborted ? new Error(`silent for ${silenceMs} ms`) : error;
       throw unreachable(watchOf(type), cause);
     } finally {

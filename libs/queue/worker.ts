@@ -138,7 +138,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
       // A task whose workers keep dying is still due; that it kills them is for the pass to find out.
       maxStalledCount: Number.MAX_SAFE_INTEGER,
       runRetryDelay: retryDelayMs,
-      // Seconds. How long an idle worker may sleep on a connection that died without a word.
+      // Seconds. How long an idle worker may sleep on a connection that died without a word; 10, while any task waits for a delay.
       drainDelay: 2,
     },
     { locks, refused, stopping: stop.signal, rouse },

@@ -177,6 +177,19 @@ describe('the list-watch loop', { concurrency: true }, () => {
     );
   });
 
+  test('a quiet watch that a proxy cuts is renewed without a list and without a word', async () => {
+    const { seen, lines } = await follow(
+      {
+        lists: [(response) => reply(response, 200, list('7'))],
+        watches: [(response) => open(response), (response) => open(response, line('ADDED', pod('b', '8')))],
+        opened: (response) => timers.push(setTimeout(() => response.destroy(), 6000)),
+      },
+      has('added b'),
+      15_000,
+    );
+    assert.deepEqual([seen, lines], [['listed ', 'added b'], []]);
+  });
+
   test('410 as an ERROR event leads to a list, without a word', async () => {
     const { seen, lines } = await follow(
       {

@@ -53,8 +53,10 @@ async function survive(
   );
   const tellAll = async (words: string) => {
     for (const { name, server } of expected)
-      await until(`${name} says that ${server} is ${words}`, async () =>
-        (await logs(name)).some(({ msg }) => msg.startsWith(`${server} is ${words}`)),
+      await until(
+        `${name} says that ${server} is ${words}`,
+        async () => (await logs(name)).some(({ msg }) => msg.startsWith(`${server} is ${words}`)),
+        120_000,
       );
   };
   await storm.around(async () => {
@@ -113,7 +115,7 @@ test('NATS and Redis are away at once, and both come back empty', () =>
 
 test('the Kubernetes API is frozen for a while', () =>
   survive({ 'Kubernetes API': ['watcher'] }, async () => {
-    // A watch that falls silent is given up after half a minute. One that cannot be renewed is noticed sooner.
+    // A watch that falls silent is given up after a minute. One that cannot be renewed is noticed sooner.
     await stand.setApiFaults([{ verb: 'watch', allNamespaces: true, endWatch: true, delayMs: 60_000 }]);
     await stand.setApiFaults([]);
     sandbox.kill('SIGSTOP');

@@ -16,7 +16,8 @@ export interface LoadOptions {
   log: (line: string) => void;
 }
 
-const measured = { eventsPerSecond: [100, 500], eventsMs: 10_000, passesMs: 8000, idleMs: 30_000 };
+/** All watches begin anew together, once in `idleMs`. */
+const measured = { eventsPerSecond: [100, 500], eventsMs: 10_000, passesMs: 8000, idleMs: 50_000 };
 /** While clusters are made. */
 const makers = 2;
 

@@ -39,7 +39,7 @@ export interface RoundOptions {
 export const waiting = { answerMs: 200, concurrency: 2 };
 /** So many clusters have slow members: enough for all workers, and few enough that none comes to rest meanwhile. */
 const slowClusters = 48;
-/** With more, looks at all the others take the few places of a worker, which wait, too. */
+/** With more, passes of all the others take the few places of a worker, and wait, too. */
 const mostForWaiting = 100;
 
 /**
