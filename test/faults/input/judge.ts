@@ -86,7 +86,12 @@ export function changedFields(before: unknown, after: unknown): string[] {
 function flat(spec: unknown): Map<string, unknown> {
   const { pod = {}, ...rest } = spec as { pod?: object };
   const ofPod = Object.entries(pod).map(([name, value]) => [`pod.${name}`, value] as const);
-  return new Map([...Object.entries(rest), ...ofPod].filter(([, value]) => !isNothing(value)));
+  // In a pod, what is empty further inside may mean something to Kubernetes, as a selector that selects all.
+  const hasParts = (value: unknown) => Object.keys(value ?? {}).length > 0;
+  return new Map([
+    ...Object.entries(rest).filter(([, value]) => !isNothing(value)),
+    ...ofPod.filter(([, value]) => hasParts(value) || !isNothing(value)),
+  ]);
 }
 
 const isNothing = (value: unknown): boolean =>
