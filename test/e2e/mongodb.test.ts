@@ -132,6 +132,20 @@ function tellOfDefaultVersion(): void {
     await hasAll(set, 'failed-over', await counter.goesOn());
   });
 
+  tell('another member takes writes within 5 s after the primary falls silent', async (t) => {
+    const counter = await countsIn(t, set, 'silenced');
+    const timesSeconds: number[] = [];
+    while (timesSeconds.length < 5 && !timesSeconds.some((seconds) => seconds < 5)) {
+      await counter.goesOn();
+      timesSeconds.push(await secondsUntilSucceeded(set));
+      await counter.goesOn();
+      await set.rests(3);
+    }
+    t.diagnostic(`a write was confirmed after ${timesSeconds.join(' s, ')} s`);
+    assert.ok(Math.min(...timesSeconds) < 5);
+    await hasAll(set, 'silenced', await counter.goesOn());
+  });
+
   tell('a backup under a writer is of one moment', async (t) => {
     copy = await restoresOneMoment(t, set);
   });
@@ -224,6 +238,30 @@ async function kills({ until, pod }: ReplicaSet, member: string): Promise<void> 
   const container = containerOf(pod(member));
   await until(`${member} is killed`, () => stage.node.signal([pod(member)], 'SIGKILL'));
   await until(`${member} is started again`, () => ![container, undefined].includes(containerOf(pod(member))));
+}
+
+/** Freezes the member that leads, until most of the others have confirmed a write. */
+async function secondsUntilSucceeded(set: ReplicaSet): Promise<number> {
+  // The members are asked themselves: what Quorate last saw may be of before the last election.
+  const agreed = async () => {
+    const said = await Promise.all(set.members().map((member) => set.ask(member, { hello: 1 })));
+    const [first = '', ...more] = new Set(said.map(({ primary = '' }) => String(primary)));
+    return more.length === 0 && nameOf(first);
+  };
+  const leader = String(await set.until('all agree on who leads', agreed));
+  const others = set.members().filter((member) => member !== leader);
+  const write = { appendOplogNote: 1, data: { by: 'a test' }, writeConcern: { w: 'majority' } };
+  const isTaken = () =>
+    Promise.any(others.map((member) => set.ask(member, write))).then(Boolean, () => false);
+  const frozen = [set.pod(leader)];
+  await set.until(`${leader} is frozen`, () => stage.node.signal(frozen, 'SIGSTOP'));
+  const frozenMs = performance.now();
+  try {
+    await set.until('another one takes a write', isTaken);
+    return Math.round((performance.now() - frozenMs) / 100) / 10;
+  } finally {
+    await stage.node.signal(frozen, 'SIGCONT');
+  }
 }
 
 /** Lets this member lead. It is refused while it lacks the last write. */

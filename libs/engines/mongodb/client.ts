@@ -48,11 +48,13 @@ export const tlsOptions = (tls: TrustedName | undefined) =>
 
 export type Connect = (ip: string, options: MemberOptions) => MongodbMember;
 
-/**
- * How soon a primary that does not answer has a successor, in milliseconds. One that stands still for two or three seconds, as when
- * its machine moves, goes on leading. Where Kubernetes knows that its process has ended, nobody waits for this: see `electing`.
- */
-const electionTimeoutMillis = 4000;
+/** With these a primary that falls silent has a successor within 5 s. Where its process has ended, nobody waits: see `electing`. */
+const settings = {
+  /** Members add up to 15 %. A primary that stands still for a second or two, as when its machine moves, goes on leading. */
+  electionTimeoutMillis: 3500,
+  /** The successor has all that most members confirmed. For the rest it asks all others, and would wait 10 s for the silent one. */
+  catchUpTimeoutMillis: 500,
+};
 
 /** So far behind the primary a member may be, in milliseconds. One that rests writes every ten seconds. */
 const lateMs = 20_000;
@@ -185,7 +187,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
 
     async initiate(host) {
       const members = [{ _id: Number(/-(\d+)\./.exec(host)?.[1]), host }];
-      await ask({ replSetInitiate: { _id: setName, members, settings: { electionTimeoutMillis } } });
+      await ask({ replSetInitiate: { _id: setName, members, settings } });
     },
 
     async reconfigure(change, isForced = false) {
