@@ -1,34 +1,68 @@
 import { PassThrough } from 'node:stream';
-import type { Access, Copying, KeptPart } from '../../libs/engine/copying.ts';
+import type { Access, Copying, KeptPart, WholeCheck } from '../../libs/engine/copying.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
-import type { FillJob } from '../../libs/members/backup/job.ts';
-import { objectOf, partsOf, type Reading, readPart, verifyBackup } from './read.ts';
+import type { FillJob, FillProgress } from '../../libs/members/backup/job.ts';
+import { objectOf, partsOf, type Reading, readPart } from './read.ts';
 
 /** Brings a backup into a new cluster whose members serve. A damaged one is refused before any of it gets there. */
 export async function fill(
-  options: Reading & { job: FillJob },
+  options: Reading & { job: FillJob; progress: (said: FillProgress) => void },
   copying: Copying,
   access: Access,
 ): Promise<void> {
-  const { job, store, cipher, signal } = options;
+  const { job, store, cipher, signal, progress } = options;
   if (!copying.fill)
     throw new QuorateError('CONFIG_INVALID', `members of ${job.engine} begin with their backup`);
-  await verifyBackup(options);
-  const parts = (await partsOf(options)).map(
+  const parts = await partsOf(options);
+  const sizeBytes = parts.reduce((sum, part) => sum + part.sizeBytes, 0);
+  const reading = (name: string) => ({ store, cipher, name: objectOf(job, name), signal });
+
+  const checked = counting(sizeBytes, (percent) => progress({ stage: 'checking', percent, sizeBytes }));
+  for (const { name, check } of parts) await readPart({ ...reading(name), check: checked(name, check()) });
+
+  const sent = counting(sizeBytes, (percent) => progress({ stage: 'sending', percent, sizeBytes }));
+  const left = new Set(parts.map(({ name }) => name));
+  const kept = parts.map(
     ({ name, check }): KeptPart => ({
       name,
       async read(use) {
         const target = new PassThrough();
         await Promise.all([
-          readPart({ store, cipher, name: objectOf(job, name), check: check(), signal, target }),
+          readPart({ ...reading(name), check: sent(name, check()), target }),
           use(target).catch((error: Error) => {
             // Else the store would wait for ever to be read on.
             target.destroy(error);
             throw error;
           }),
         ]);
+        left.delete(name);
+        if (left.size === 0) progress({ stage: 'finishing', percent: 100, sizeBytes });
       },
     }),
   );
-  await copying.fill(job.hosts, parts, access);
+  await copying.fill(job.hosts, kept, access);
+}
+
+/** Lets the checks of files tell how much of all has passed them. A file that is read again counts from its beginning. */
+function counting(sizeBytes: number, tell: (percent: number) => void) {
+  const bytesOf = new Map<string, number>();
+  let doneBytes = 0;
+  function note(name: string, bytes: number): void {
+    doneBytes += bytes - (bytesOf.get(name) ?? 0);
+    bytesOf.set(name, bytes);
+    tell(Math.min(100, Math.floor((100 * doneBytes) / Math.max(1, sizeBytes))));
+  }
+  tell(0);
+  return (name: string, check: WholeCheck): WholeCheck => {
+    let bytes = 0;
+    note(name, bytes);
+    return {
+      update(block) {
+        bytes += block.length;
+        note(name, bytes);
+        return check.update(block);
+      },
+      isWhole: () => check.isWhole(),
+    };
+  };
 }

@@ -9,6 +9,7 @@ import {
   type dataRead,
   type Failed,
   type FetchJob,
+  type FillProgress,
   fetchJob,
   fillJob,
   folders,
@@ -97,7 +98,10 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
     const job = jobAs(fillJob);
     const place = await placeOf(job);
     await sayNeeded(job, place.store, new Date(), signal);
-    await fill({ ...place, job, signal }, await copyingOf(job.engine), accessFor(job, signal));
+    const told: Partial<FillProgress> = {};
+    tell((_request, reply) => reply.end(JSON.stringify(told)));
+    const progress = (said: FillProgress) => Object.assign(told, said);
+    await fill({ ...place, job, signal, progress }, await copyingOf(job.engine), accessFor(job, signal));
     return { isWhole: true } satisfies z.infer<typeof verified>;
   }
   if (command === 'read') {

@@ -77,11 +77,11 @@ export interface Reading {
   signal: AbortSignal;
 }
 
-/** The files of a backup, and how to tell of each that it is whole. */
+/** The files of a backup, and how to tell of each that it is whole. Only a manifest knows their sizes. */
 export async function partsOf({ job, file, store, signal }: Reading) {
-  if (job.fileOf && file) return [file];
+  if (job.fileOf && file) return [{ ...file, sizeBytes: 0 }];
   const { parts } = await readManifest(store, job.folder, signal);
-  return parts.map((part) => ({ name: part.name, check: () => checkPart(part) }));
+  return parts.map((part) => ({ ...part, check: () => checkPart(part) }));
 }
 
 /** Reads a whole backup. Throws as those above. */

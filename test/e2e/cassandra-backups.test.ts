@@ -102,6 +102,8 @@ describe('a backup of all kinds of data', () => {
     assert.equal(await phase(), 'Succeeded', await stage.kubectl('logs', name));
     await stage.kubectl('delete', 'pod', name);
     await again.patch({ paused: false });
+    const said = () => conditionOf(again.resource(), 'Available')?.message ?? '';
+    await again.until('it tells how far it is', () => /: [1-9]\d?% of [\d.]+ .iB are sent$/.test(said()));
   }
   const tell = storyteller();
 

@@ -1,5 +1,5 @@
 import type { Answer, Engine } from '../../engine/contract.ts';
-import { observeLoaders } from '../../members/backup/observe.ts';
+import { type AskLoader, askLoader, observeLoaders } from '../../members/backup/observe.ts';
 import { engineFor } from '../../members/engine.ts';
 import type { Facts } from '../../members/facts/facts.ts';
 import { aheadOf } from '../../members/simulate/ahead.ts';
@@ -14,12 +14,15 @@ import type { MemberFact } from './said.ts';
 import { cassandraSteps } from './steps.ts';
 
 /** The engine on members that are reached this way; in simulated worlds they are a likeness of Cassandra. */
-export const cassandraBy = (connect: Connect): Engine<CassandraSpec, Facts<Answer<MemberFact>>> => ({
+export const cassandraBy = (
+  connect: Connect,
+  ask?: AskLoader,
+): Engine<CassandraSpec, Facts<Answer<MemberFact>>> => ({
   ...engineFor(planner, cassandraRules, {
     connect,
     hasPassword: true,
     steps: cassandraSteps,
-    observeMore: observeLoaders,
+    observeMore: observeLoaders(ask),
   }),
   simulate: (observed) =>
     aheadOf(observed, () => {
@@ -29,4 +32,4 @@ export const cassandraBy = (connect: Connect): Engine<CassandraSpec, Facts<Answe
 });
 
 /** Cassandra. To learn how it is operated, read runbook.ts and the files of `situations/`. */
-export const engine = { ...cassandraBy(connectCassandra), copying, example };
+export const engine = { ...cassandraBy(connectCassandra, askLoader), copying, example };

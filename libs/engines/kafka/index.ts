@@ -1,5 +1,5 @@
 import type { Engine, ObserveContext } from '../../engine/contract.ts';
-import { observeLoaders } from '../../members/backup/observe.ts';
+import { type AskLoader, askLoader, observeLoaders } from '../../members/backup/observe.ts';
 import { engineFor } from '../../members/engine.ts';
 import { answer } from '../../members/observe.ts';
 import { aheadOf } from '../../members/simulate/ahead.ts';
@@ -22,10 +22,11 @@ async function observeMore(
   facts: KafkaFacts,
   context: ObserveContext,
   connect: Connect,
+  ask: AskLoader | undefined,
 ): Promise<Pick<KafkaFacts, 'topics' | 'access' | 'loaders'>> {
   const { resource, signal } = context;
   const { topics = [], users } = kafkaSpec.safeParse(resource?.['spec']).data ?? {};
-  const loaders = await observeLoaders(facts, context);
+  const loaders = await observeLoaders(ask)(facts, context);
   const { place } = (facts.pods.ok && overviewOf(facts, facts.pods.value)) || {};
   if (!place) return loaders;
   const broker = connect(
@@ -40,9 +41,10 @@ async function observeMore(
 }
 
 /** The engine on members that are reached this way; in simulated worlds they are a likeness of Kafka. */
-export const kafkaBy = (connect: Connect): Engine<KafkaSpec, KafkaFacts> => ({
+export const kafkaBy = (connect: Connect, ask?: AskLoader): Engine<KafkaSpec, KafkaFacts> => ({
   ...engineFor(planner, kafkaRules, {
-    ...{ connect, hasPassword: true, observeMore, steps: kafkaSteps },
+    ...{ connect, hasPassword: true, steps: kafkaSteps },
+    observeMore: (...given) => observeMore(...given, ask),
   }),
   simulate: (observed) =>
     aheadOf(observed, () => {
@@ -54,4 +56,4 @@ export const kafkaBy = (connect: Connect): Engine<KafkaSpec, KafkaFacts> => ({
 });
 
 /** Kafka. To learn how it is operated, read runbook.ts and the files of `situations/`. */
-export const engine = { ...kafkaBy(connectKafka), copying, example };
+export const engine = { ...kafkaBy(connectKafka, askLoader), copying, example };

@@ -13,7 +13,7 @@ import { voicelessIn } from './voice.ts';
 export const reach: Reach<Said, Member> = {
   connect: connectMember,
   likeness: natsLikeness,
-  observeMore: observeLoaders,
+  observeMore: observeLoaders(),
   steps: (connect) => ({
     async removePeer({ ip, id }: { ip: string; id: string }, { signal }: ActContext): Promise<StepOutcome> {
       await connect(ip, signal).removePeer(id);

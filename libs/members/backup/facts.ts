@@ -1,7 +1,7 @@
 import type { Answer } from '../../engine/contract.ts';
 import type { Counts } from '../../engine/copying.ts';
 import type { CertificateFiles } from '../tls.ts';
-import type { Failed, LogProgress, Progress, Taken } from './job.ts';
+import type { Failed, FillProgress, LogProgress, Progress, Taken } from './job.ts';
 import type { BackupNotes } from './notes.ts';
 import type { BackupPlace } from './spec.ts';
 
@@ -32,6 +32,9 @@ export interface LogFact {
   /** That of Quorate itself. */
   image: string;
 }
+
+/** A pod that brings a backup into a new cluster, and how far it says that it is. */
+export type LoaderFact = BackupPodFact & { progress?: FillProgress };
 
 export interface ClusterFact {
   engine: string;

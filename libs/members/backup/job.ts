@@ -157,6 +157,16 @@ export const progress = z.object({ doneBytes: z.number(), expectedBytes: z.numbe
 
 export type Progress = z.infer<typeof progress>;
 
+/** What a pod says that brings a backup into a new cluster. It reads all to check it, sends it, and waits for what members make of it. */
+export const fillProgress = z.object({
+  stage: z.enum(['checking', 'sending', 'finishing']),
+  /** Of that stage, in whole numbers: each change of it is written to a status. */
+  percent: z.number(),
+  sizeBytes: z.number(),
+});
+
+export type FillProgress = z.infer<typeof fillProgress>;
+
 /** What a pod says that keeps what is written. */
 export const logProgress = z.object({
   /** Since when nothing is missing. */

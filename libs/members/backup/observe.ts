@@ -20,10 +20,12 @@ import { type RestoreSpec, restoreType } from '../restore/resource.ts';
 import { loaderKey } from '../situations/loading.ts';
 import { parseMemberTls, tlsAnnotation } from '../tls.ts';
 import { logPodName } from './continuous.ts';
-import type { BackupFacts, BackupPodFact, ClusterFact, LogFact } from './facts.ts';
+import type { BackupFacts, BackupPodFact, ClusterFact, LoaderFact, LogFact } from './facts.ts';
 import {
   dataRead,
+  type FillProgress,
   failed,
+  fillProgress,
   type LogProgress,
   logProgress,
   type Progress,
@@ -100,14 +102,23 @@ export async function jobPodsOf({ key, kube, signal }: ObserveContext): Promise<
   return items.map(podFact).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** The pods that bring a backup into this cluster, if it begins with one. */
-export const observeLoaders = async (
-  { resource }: Pick<Facts, 'resource'>,
-  context: ObserveContext,
-): Promise<Pick<Facts, 'loaders'>> =>
-  resource?.origin
-    ? { loaders: await answer(() => jobPodsOf({ ...context, key: loaderKey(context.key) })) }
-    : {};
+/** Asks a pod that brings a backup in how far it is. */
+export type AskLoader = (ip: string, signal: AbortSignal) => Promise<FillProgress | null>;
+
+export const askLoader: AskLoader = (ip, signal) => askPod(ip, fillProgress, signal);
+
+/** The pods that bring a backup into this cluster, if it begins with one. Without `ask` they are asked nothing, as in simulated worlds. */
+export const observeLoaders =
+  (ask?: AskLoader) =>
+  async ({ resource }: Pick<Facts, 'resource'>, context: ObserveContext): Promise<Pick<Facts, 'loaders'>> => {
+    if (!resource?.origin) return {};
+    async function asked(pod: BackupPodFact): Promise<LoaderFact> {
+      const progress = pod.phase === 'Running' && pod.ip && (await ask?.(pod.ip, context.signal));
+      return progress ? { ...pod, progress } : pod;
+    }
+    const pods = () => jobPodsOf({ ...context, key: loaderKey(context.key) });
+    return { loaders: await answer(async () => Promise.all((await pods()).map(asked))) };
+  };
 
 /** Asks the pod that keeps a log how it is. */
 export type AskLog = (ip: string, signal: AbortSignal) => Promise<LogProgress | null>;
@@ -146,9 +157,9 @@ export async function clusterFact(
     member === undefined ? isReady(pod) : pod.metadata.name === member && statusOf(pod).phase === 'Running';
   const noted = parseNotes(cluster.metadata.annotations?.[notesAnnotation], Number.POSITIVE_INFINITY);
   // Before that, members that are ready may have a part of the backup that they begin with, or nothing.
-  const isFormed = noted.state !== 'recorded' || isOpen(noted.notes);
+  const hasOpened = noted.state !== 'recorded' || isOpen(noted.notes);
   const ready = items.filter(
-    (pod) => isFormed && pod.metadata.labels?.[labels.member] !== undefined && isAsked(pod),
+    (pod) => hasOpened && pod.metadata.labels?.[labels.member] !== undefined && isAsked(pod),
   );
   const tlsOf = ({ metadata }: KubeObject) =>
     parseMemberTls(metadata.annotations?.[tlsAnnotation])?.clients?.own;

@@ -1,6 +1,6 @@
 import type { Answer } from '../../engine/contract.ts';
 import type { UsersFact } from '../access.ts';
-import type { BackupPodFact, LogFact } from '../backup/facts.ts';
+import type { LoaderFact, LogFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last.ts';
 import type { Origin } from '../backup/origin.ts';
 import type { BindingFact } from '../binding.ts';
@@ -26,7 +26,7 @@ export interface Facts<Said = unknown> {
   /** What keeps its log, where its database has one. */
   log?: Answer<LogFact>;
   /** The pods that bring a backup into it, if it begins with one and its members begin empty. */
-  loaders?: Answer<BackupPodFact[]>;
+  loaders?: Answer<LoaderFact[]>;
   /** The Secret for applications; `null` where nobody can say what it should be. */
   binding?: Answer<BindingFact | null>;
   /** Its certificates, where it is asked to speak TLS. */

@@ -194,7 +194,7 @@ export function sizeIn(spec: object): string | undefined {
   return storage?.size ?? volumeClaimTemplate?.spec?.resources?.requests?.storage;
 }
 
-/** One member, of which nothing is left. */
+/** As small as its database allows, and nothing of it is left. */
 const drillSpec = (
   clusterSpec: { storage?: object; config?: object } | null,
   smallest: { config?: object },

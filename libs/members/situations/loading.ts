@@ -1,8 +1,9 @@
 import { labelsOf, type Step } from '../../engine/contract.ts';
 import { digest } from '../../engine/digest.ts';
-import type { FillJob } from '../backup/job.ts';
+import type { FillJob, FillProgress } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
 import { deletePod, jobPod, sourceOf, tryAgain } from '../backup/pod.ts';
+import { sizeText } from '../backup/size.ts';
 import { type ClusterName, memberHost } from '../names.ts';
 import { isOpen } from '../notes.ts';
 import { ownerReference } from '../objects/owned.ts';
@@ -56,8 +57,10 @@ export const loadingInto = <Where extends World>(
         steps: loaders.value.length > 0 ? [] : [createLoader(world, origin, receiversOf(world), message)],
         ...waits,
       };
-    if (!['Succeeded', 'Failed'].includes(pod.phase))
-      return { message: pod.trouble ? `${message}: ${pod.trouble}` : message, about: [pod.name], ...waits };
+    if (!['Succeeded', 'Failed'].includes(pod.phase)) {
+      const more = pod.trouble ?? (pod.progress && howFar(pod.progress));
+      return { message: more ? `${message}: ${more}` : message, about: [pod.name], ...waits };
+    }
     const evidence = `pod ${pod.name}: ${pod.failed?.message ?? 'ended without a word'}`;
     if (pod.failed?.retryable === false) {
       const rule = 'a cluster that is to begin with a backup never begins without it';
@@ -67,6 +70,12 @@ export const loadingInto = <Where extends World>(
     return { message: evidence, steps: tryAgain(pod, 'the backup is brought anew', nowMs), ...waits };
   },
 });
+
+function howFar({ stage, percent, sizeBytes }: FillProgress): string {
+  const size = sizeText(sizeBytes);
+  if (stage === 'finishing') return `all ${size} are sent, and the members finish their work on it`;
+  return `${percent}% of ${size} are ${stage === 'checking' ? 'checked' : 'sent'}`;
+}
 
 /** One for members of before must not write to the present ones. Before the cluster has formed, that of now stays as its witness. */
 export const loaderLeft: Situation = {
