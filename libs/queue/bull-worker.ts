@@ -1,4 +1,5 @@
 import { type WorkerOptions as BullOptions, type Job, Worker } from 'bullmq';
+import type { Redis } from 'ioredis';
 import { wait } from '../service/backoff.ts';
 import type { Outage } from '../service/outage.ts';
 import type { LockWatch } from './lock.ts';
@@ -11,8 +12,11 @@ import type { TaskData } from './task.ts';
 /** How long to wait after an error of Redis before it is asked for the next task. */
 export const retryDelayMs = 500;
 
-/** Delays end at multiples of this, so that those of many clusters share a wake-up. */
-const delayStepMs = 100;
+/** BullMQ leaves its marker after every task that it hands out, and would ask twice more to learn that none waits. */
+const unmark = `
+if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end
+redis.call('DEL', KEYS[2])
+return 1`;
 
 export interface Watched {
   /** The locks of the running tasks, by BullMQ's id. */
@@ -20,8 +24,8 @@ export interface Watched {
   /** The outage of a Redis that answers, and refuses. */
   refused: Outage;
   stopping: AbortSignal;
-  /** Ends the wait for tasks of one worker. */
-  rouse(): void;
+  /** The connection that BullMQ was given. */
+  redis: Redis;
 }
 
 /**
@@ -30,7 +34,6 @@ export interface Watched {
  */
 export class LockWatchingWorker extends Worker<TaskData, Outcome> {
   readonly #watched: Watched;
-  #alarm: NodeJS.Timeout | undefined;
 
   constructor(
     name: string,
@@ -42,26 +45,13 @@ export class LockWatchingWorker extends Worker<TaskData, Outcome> {
     this.#watched = watched;
   }
 
-  /**
-   * Asked before each wait for tasks. A quiet Redis ends that wait only at its next round of chores, and ours has but one a second
-   * (`hz`), since they are most of what it costs at rest. So we keep the time ourselves.
-   */
-  protected override getBlockTimeout(blockUntilMs: number): number {
-    const seconds = super.getBlockTimeout(blockUntilMs);
-    clearTimeout(this.#alarm);
-    if (seconds > 0) {
-      const nowMs = Date.now();
-      const endMs = Math.ceil((nowMs + seconds * 1000) / delayStepMs) * delayStepMs;
-      this.#alarm = setTimeout(this.#watched.rouse, endMs - nowMs).unref();
-    }
-    return seconds;
-  }
-
   /** After a refusal BullMQ would ask again at once. To it, a Redis that refuses is an empty queue. */
   protected override async moveToActive(token: string, name?: string): Promise<Job<TaskData, Outcome>> {
     const { refused } = this.#watched;
     try {
-      const job = await super.moveToActive(token, name);
+      const [job, isDrained] = await Promise.all([super.moveToActive(token, name), this.#unmark()]);
+      // To be handed no task tells BullMQ to wait for the next marker.
+      if (isDrained) await this.nextJobFromJobData();
       // A task would prove nothing: a full Redis lets a script write that has first removed something, here a delay.
       if (job === undefined) refused.end();
       return job;
@@ -70,6 +60,14 @@ export class LockWatchingWorker extends Worker<TaskData, Outcome> {
       await this.delay();
       return undefined as never;
     }
+  }
+
+  /** Whether no task waits. That only saves requests, so a failure counts as no. */
+  async #unmark(): Promise<boolean> {
+    // Behind BullMQ's request, and still in the same write.
+    await new Promise((resolve) => process.nextTick(resolve));
+    const { redis } = this.#watched;
+    return (await redis.eval(unmark, 2, this.toKey('wait'), this.toKey('marker')).catch(() => 0)) === 1;
   }
 
   /** Ends early at `close`. BullMQ asks for no certain delay where it waits for tasks and that fails. */
@@ -89,7 +87,6 @@ export class LockWatchingWorker extends Worker<TaskData, Outcome> {
 
   /** Stops the timers that BullMQ's own `close` leaves running when it cannot end for want of Redis. */
   abandon(): Promise<void> {
-    clearTimeout(this.#alarm);
     return this.lockManager.close();
   }
 }

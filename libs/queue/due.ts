@@ -1,20 +1,21 @@
 import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
-import { nextTickMs, wait } from '../service/backoff.ts';
+import { nextTickMs } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
 import { textOf } from './looks.ts';
-import { keysOf, nowByRedis } from './redis.ts';
+import { dueAgainMs, keysOf, nowByRedis } from './redis.ts';
 import type { Outcome } from './run.ts';
-import { addOverdueTask, type TaskQueue } from './task.ts';
+import { addTask, type TaskQueue } from './task.ts';
 
 /**
- * When each key is due to run again, kept beside the tasks. A worker that dies between the end of a run and its request
- * for the next one leaves a key without a task, which nobody would miss until something happens to its cluster.
+ * When each key is due to run again, by the clock of Redis. It gets its task only then: BullMQ's delayed tasks cost more, and go by
+ * the clocks of workers. A key stays due until a run of it has ended, so nothing is lost with a worker.
  */
 
-/** How often to look for keys that have no task, and how late one must be for that. */
-const everyMs = 5000;
-const graceMs = 5000;
+/** How often to ask at least. So late a key may be, if the worker is gone that has noted it. */
+const askEveryMs = 5000;
+/** Delays end at multiples of this, so that those of many keys share a wake-up. */
+const stepMs = 100;
 /** How many keys are asked for at once. */
 const pageSize = 1000;
 
@@ -24,48 +25,89 @@ if not ARGV[3] then return end
 redis.call('HSET', KEYS[3], ARGV[1], ARGV[3])
 redis.call('ZADD', KEYS[2], nowMs + string.match(ARGV[3], '^%d+'), ARGV[1])`;
 
-/** Not before some time are those that it returns looked at again; a run notes anew when the next one is due. */
-const takeOverdue = `${nowByRedis}
-local keys = redis.call('ZRANGEBYSCORE', KEYS[1], '-inf', nowMs - ARGV[1], 'LIMIT', 0, ARGV[2])
-for _, key in ipairs(keys) do redis.call('ZADD', KEYS[1], nowMs, key) end
-return keys`;
+/** Takes the keys that are due, and says how long it is until the next. */
+const take = `${nowByRedis}
+local keys = redis.call('ZRANGEBYSCORE', KEYS[1], '-inf', nowMs, 'LIMIT', 0, ${pageSize})
+for _, key in ipairs(keys) do redis.call('ZADD', KEYS[1], nowMs + ${dueAgainMs}, key) end
+local first = redis.call('ZRANGE', KEYS[1], 0, 0, 'WITHSCORES')
+return { #first > 0 and first[2] - nowMs or ${askEveryMs}, keys }`;
 
-/** Notes when the key runs again, and its looks until then; without a time, only an event will wake it. */
-export async function noteDue(
-  redis: Redis,
-  kube: string,
-  key: string,
-  { againAfterMs, look }: Outcome,
-): Promise<void> {
-  const { due, looks, notes } = keysOf(kube);
-  if (againAfterMs === undefined) await redis.zrem(due, key);
-  else await redis.eval(note, 3, due, looks, notes, key, againAfterMs, ...(look ? [textOf(look)] : []));
+const ensure = `${nowByRedis}
+redis.call('ZADD', KEYS[1], 'NX', nowMs, ARGV[1])`;
+
+/** A key that is not due at any time is so now. */
+export async function ensureDue(redis: Redis, kube: string, key: string): Promise<void> {
+  await redis.eval(ensure, 1, keysOf(kube).due, key);
 }
 
-/**
- * Gives a task to each key that is overdue and has none, until the signal is aborted; one whose task waits for a delay runs
- * now, since BullMQ counts delays by the clocks of workers. Of all workers, the first to ask gets a key.
- */
-export async function chaseOverdue(options: {
+export interface Clock {
+  /** Notes when the key runs again, and its looks until then; without a time, only an event will wake it. Rejects as Redis does. */
+  noteDue(key: string, outcome: Outcome): Promise<void>;
+  ended: Promise<void>;
+}
+
+/** Gives a task to each key that is due, until the signal is aborted. Of all workers, the first to ask gets a key. */
+export function startClock(options: {
   redis: Redis;
   queue: TaskQueue;
   kube: string;
   log: Log;
   signal: AbortSignal;
-}): Promise<void> {
+}): Clock {
   const { redis, queue, kube, log, signal } = options;
-  const { due } = keysOf(kube);
-  while (!signal.aborted) {
-    try {
-      for (let more = true; more && !signal.aborted; ) {
-        const keys = (await redis.eval(takeOverdue, 1, due, graceMs, pageSize)) as string[];
-        await Promise.all(keys.map((key) => addOverdueTask(queue, key)));
-        more = keys.length === pageSize;
+  const { due, looks, notes } = keysOf(kube);
+  const alarm = createAlarm(signal);
+  const ringAfter = (delayMs: number) =>
+    alarm.set(delayMs <= 0 ? 0 : delayMs + nextTickMs(stepMs, performance.now() + delayMs));
+
+  async function run(): Promise<void> {
+    while (!signal.aborted) {
+      const rung = alarm.wind();
+      alarm.set(nextTickMs(askEveryMs));
+      try {
+        const [nextMs, keys] = (await redis.eval(take, 1, due)) as [number, string[]];
+        await Promise.all(keys.map((key) => addTask(queue, key)));
+        ringAfter(nextMs);
+      } catch (error) {
+        // Redis is away or refuses, which the worker says. What was due stays so.
+        log.debug({ reason: messageOf(error) }, 'keys that are due got no tasks');
       }
-    } catch (error) {
-      // Redis is away, which the worker says; what was due then is looked for when it is back.
-      log.debug({ reason: messageOf(error) }, 'overdue tasks were not looked for');
+      await rung;
     }
-    await wait(nextTickMs(everyMs), signal);
   }
+
+  return {
+    ended: run(),
+    async noteDue(key, { againAfterMs, look }) {
+      if (againAfterMs === undefined) return void (await redis.zrem(due, key));
+      await redis.eval(note, 3, due, looks, notes, key, againAfterMs, ...(look ? [textOf(look)] : []));
+      ringAfter(againAfterMs);
+    },
+  };
+}
+
+/** Rings at the earliest of the times that it was set to since it was wound, or when the signal is aborted. */
+function createAlarm(signal: AbortSignal) {
+  let atMs = Number.POSITIVE_INFINITY;
+  let timer: NodeJS.Timeout | undefined;
+  let ring = () => {};
+  signal.addEventListener('abort', () => {
+    clearTimeout(timer);
+    ring();
+  });
+  return {
+    wind(): Promise<void> {
+      atMs = Number.POSITIVE_INFINITY;
+      return new Promise((resolve) => {
+        ring = resolve;
+      });
+    },
+    set(delayMs: number): void {
+      const wantedMs = performance.now() + delayMs;
+      if (signal.aborted || wantedMs >= atMs) return;
+      atMs = wantedMs;
+      clearTimeout(timer);
+      timer = setTimeout(ring, delayMs);
+    },
+  };
 }

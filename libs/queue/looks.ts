@@ -3,7 +3,7 @@ import { messageOf } from '../errors/catalogue.ts';
 import { nextTickMs, wait } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
 import { keysOf, nowByRedis } from './redis.ts';
-import { addOverdueTask, type TaskQueue, type Wake, wakeKey } from './task.ts';
+import { addTask, type TaskQueue, type Wake, wakeKey } from './task.ts';
 
 /**
  * Looks at keys between their runs. A look changes nothing, so it needs neither a task nor a lock, which would cost more than it
@@ -23,6 +23,8 @@ export type LookHandler = (key: string, note: unknown, signal: AbortSignal) => P
 
 /** How often to ask at least whether there are new looks. So a first one may be this late, if it is due sooner. */
 const askEveryMs = 5000;
+/** No more begin together: events that come meanwhile wait for them at each of their steps. */
+const mostAtOnce = 10;
 /** No looks are closer together, whatever a run has asked for. */
 const shortestMs = 100;
 
@@ -50,15 +52,6 @@ if #first > 0 and tonumber(first[2]) <= nowMs then
   first = redis.call('ZRANGE', KEYS[1], 0, 0, 'WITHSCORES')
 end
 return { #first > 0 and first[2] - nowMs or tonumber(ARGV[2]), taken }`;
-
-const lateness = `${nowByRedis}
-local first = redis.call('ZRANGE', KEYS[1], 0, 0, 'WITHSCORES')
-return #first > 0 and math.max(0, nowMs - first[2]) or 0`;
-
-/** For how long the look that is next in turn has been due, in milliseconds. */
-export async function lookLateMs(redis: Redis, kube: string): Promise<number> {
-  return Number(await redis.eval(lateness, 1, keysOf(kube).looks));
-}
 
 /** Makes the looks that are due, so many at once, until the signal is aborted. Of all workers, the first to ask gets one. */
 export async function lookForEver(
@@ -89,7 +82,7 @@ export async function lookForEver(
       if (own.aborted) return;
       log.warn({ key, reason: messageOf(error) }, 'a look failed; the key runs instead');
     }
-    if (looked === 'unknown') await addOverdueTask(queue, key);
+    if (looked === 'unknown') await addTask(queue, key);
     else if (looked !== 'same') await wakeKey({ redis, queue, kube }, key, looked);
   }
   // Redis is away or refuses, which the worker says. The next look finds the same.
@@ -98,7 +91,14 @@ export async function lookForEver(
   while (!signal.aborted) {
     let delayMs = askEveryMs;
     try {
-      const answer = await redis.eval(take, 2, looks, notes, concurrency - running.size, askEveryMs);
+      const answer = await redis.eval(
+        take,
+        2,
+        looks,
+        notes,
+        Math.min(mostAtOnce, concurrency - running.size),
+        askEveryMs,
+      );
       const [nextMs, taken] = answer as [number, [key: string, note: string][]];
       delayMs = nextMs;
       for (const [key, note] of taken) {

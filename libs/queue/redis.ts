@@ -19,7 +19,7 @@ export function keysOf(kube: string) {
     failures: `quorate-failures:${kube}`,
     /** A list: what woke the cluster since its last run began, newest last. */
     wokenBy: (key: string) => `quorate-woken:${kube}:${key}`,
-    /** A sorted set: cluster key, by when it is due to run again. */
+    /** A sorted set: cluster key, by when it is due to run again. Those that wait or run are in it, too. */
     due: `quorate-due:${kube}`,
     /** A sorted set: cluster key, by when it is due to be looked at. */
     looks: `quorate-looks:${kube}`,
@@ -33,6 +33,9 @@ export function keysOf(kube: string) {
     claim: (name: string) => `quorate-claim:${kube}:${name}`,
   };
 }
+
+/** A key that has got a task is due again after so many milliseconds, unless a run of it ends before. */
+export const dueAgainMs = 10_000;
 
 /** A connection that comes back by itself, for ever. */
 export function openRedis(
@@ -53,7 +56,22 @@ export function openRedis(
   redis.on('error', (error) => on.down(messageOf(error)));
   redis.on('reconnecting', () => on.down('the connection was lost'));
   redis.on('ready', () => on.up());
+  writeTogether(redis);
   return redis;
+}
+
+/** The commands of one turn of the event loop leave in one write, which costs more than a command does. */
+function writeTogether(redis: Redis): void {
+  const send = redis.sendCommand.bind(redis);
+  redis.sendCommand = (...command) => {
+    // There is none before the first connection.
+    const socket = redis.stream as Redis['stream'] | undefined;
+    if (socket?.writableCorked === 0) {
+      socket.cork();
+      setImmediate(() => socket.uncork());
+    }
+    return send(...command);
+  };
 }
 
 /** The URL, whose user and password the library would prefer to ours. */
@@ -117,3 +135,12 @@ export function refusalOf(error: unknown): string | undefined {
 export const nowByRedis = `
 local time = redis.call('TIME')
 local nowMs = time[1] * 1000 + math.floor(time[2] / 1000)`;
+
+const lateness = `${nowByRedis}
+local first = redis.call('ZRANGE', KEYS[1], 0, 0, 'WITHSCORES')
+return #first > 0 and math.max(0, nowMs - first[2]) or 0`;
+
+/** For how long the first of a sorted set of times has been due, in milliseconds. */
+export async function lateMs(redis: Redis, set: string): Promise<number> {
+  return Number(await redis.eval(lateness, 1, set));
+}

@@ -4,7 +4,7 @@ import { backoffMs } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
 import type { LockWatch } from './lock.ts';
 import type { Look } from './looks.ts';
-import { keysOf, nowByRedis } from './redis.ts';
+import { dueAgainMs, keysOf, nowByRedis } from './redis.ts';
 import type { TaskData, Wake } from './task.ts';
 
 export interface Task {
@@ -44,7 +44,7 @@ const failureBackoff = { baseMs: 200, capMs: 30_000 };
  * is cut off and its worker dies then. Looks end, since the run may change what they go by.
  */
 const take = `${nowByRedis}
-redis.call('ZADD', KEYS[3], nowMs, ARGV[1])
+redis.call('ZADD', KEYS[3], nowMs + ${dueAgainMs}, ARGV[1])
 redis.call('ZREM', KEYS[4], ARGV[1])
 redis.call('HDEL', KEYS[5], ARGV[1])
 local failures = redis.call('HGET', KEYS[1], ARGV[1])

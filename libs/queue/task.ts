@@ -1,16 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { type Job, Queue } from 'bullmq';
+import { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import type { Log } from '../service/log.ts';
-import { keysOf, queueName, queuePrefix } from './redis.ts';
+import { dueAgainMs, keysOf, nowByRedis, queueName, queuePrefix } from './redis.ts';
 
 /** What woke a task, for the record; the run reads the present and not this. */
 export interface Wake {
   eventId: string;
   traceparent?: string;
-  /** When it asked, in milliseconds since 1970; the queue notes it. */
-  atMs?: number;
 }
 
 /** What BullMQ stores of a task: its key, and what made it. */
@@ -20,7 +18,6 @@ export interface TaskData {
 }
 
 export type TaskQueue = Queue<TaskData>;
-export type TaskJob = Job<TaskData>;
 
 /** BullMQ's queue on a connection of ours, which stays ours to close. */
 export function openQueue(redis: Redis, kube: string, log: Log): TaskQueue {
@@ -42,34 +39,31 @@ export function openQueue(redis: Redis, kube: string, log: Log): TaskQueue {
 const wakesKept = 20;
 
 /** A script, since the library makes a function for each of BullMQ's scripts whenever a transaction begins. */
-const noteWake = `
+const noteWake = `${nowByRedis}
+redis.call('ZADD', KEYS[2], nowMs + ${dueAgainMs}, ARGV[3])
 redis.call('RPUSH', KEYS[1], ARGV[1])
 return redis.call('LTRIM', KEYS[1], ARGV[2], -1)`;
 
 /**
  * A task for an event, and the note of what woke it. The options are the semantics: of one key there is never more than one task
- * that waits; while it runs, one more is kept for afterwards; one that waits for a delay starts now.
+ * that waits; while it runs, one more is kept for afterwards.
  */
 export async function wakeKey(
   { redis, queue, kube }: { redis: Redis; queue: TaskQueue; kube: string },
   key: string,
   wake: Wake,
 ): Promise<void> {
+  // `reschedule`: a delayed task that an earlier build has left in Redis must not hold up an event.
   const deduplication = { id: key, keepLastIfActive: true, reschedule: true };
-  const noted = JSON.stringify({ ...wake, atMs: Date.now() });
+  const { wokenBy, due } = keysOf(kube);
   await Promise.all([
-    redis.eval(noteWake, 1, keysOf(kube).wokenBy(key), noted, -wakesKept),
+    redis.eval(noteWake, 2, wokenBy(key), due, JSON.stringify(wake), -wakesKept, key),
     queue.add('reconcile', { key, wake }, { ...taskOptions(), deduplication }),
   ]);
 }
 
-/** A task that the last run asked for. It gives way to one that exists, since that one starts earlier. */
-export async function addLaterTask(queue: TaskQueue, key: string, delayMs: number): Promise<void> {
-  await queue.add('reconcile', { key }, { ...taskOptions(), deduplication: { id: key }, delay: delayMs });
-}
-
-/** A task for a key that is overdue. One that waits for a delay starts now; any other stays as it is. */
-export async function addOverdueTask(queue: TaskQueue, key: string): Promise<void> {
+/** A task for a key that is due. One that waits or runs stays as it is. */
+export async function addTask(queue: TaskQueue, key: string): Promise<void> {
   await queue.add('reconcile', { key }, { ...taskOptions(), deduplication: { id: key, reschedule: true } });
 }
 

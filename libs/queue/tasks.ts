@@ -1,8 +1,8 @@
 import type { ServerAccess } from '../service/access.ts';
 import type { Log } from '../service/log.ts';
-import { lookLateMs } from './looks.ts';
-import { answered, keysOf, openRedis } from './redis.ts';
-import { addLaterTask, openQueue, type TaskJob, type Wake, wakeKey } from './task.ts';
+import { ensureDue } from './due.ts';
+import { answered, keysOf, lateMs, openRedis } from './redis.ts';
+import { openQueue, type Wake, wakeKey } from './task.ts';
 import { type Turn, takeTurn } from './turn.ts';
 
 /**
@@ -15,7 +15,7 @@ export interface Tasks {
    * once more when it ends, one that waits for a delay (a requeue or a backoff) runs now.
    */
   wake(key: string, wake: Wake): Promise<void>;
-  /** Sees to it that the key has a task: one that has none runs now, and any other as it would have. */
+  /** Sees to it that the key is due at some time: one that is not runs within 5 s, and any other as it would have. */
   ensure(key: string): Promise<void>;
   /** Runs the work if the turn of that name is due and nobody else has it, see `takeTurn`; throws what the work throws. */
   takeTurn(name: string, periodMs: number, work: (turn: Turn) => Promise<void>): Promise<void>;
@@ -61,7 +61,7 @@ export function connectTasks(
     },
     async ensure(key) {
       await tried;
-      await answered(addLaterTask(queue, key, 0));
+      await answered(ensureDue(redis, kube, key));
     },
     async takeTurn(name, periodMs, work) {
       await tried;
@@ -70,27 +70,15 @@ export function connectTasks(
     connected: () => redis.status === 'ready',
     async counts() {
       await tried;
-      const counts = await answered(queue.getJobCounts('wait', 'active', 'delayed'));
-      return {
-        waiting: counts['wait'] ?? 0,
-        running: counts['active'] ?? 0,
-        delayed: counts['delayed'] ?? 0,
-      };
+      const asked = Promise.all([queue.getJobCounts('wait', 'active'), redis.zcard(keys.due)]);
+      const [{ wait: waiting = 0, active: running = 0 }, due] = await answered(asked);
+      return { waiting, running, delayed: Math.max(0, due - waiting - running) };
     },
     async longestWaitMs() {
       await tried;
-      // A task whose delay is over is among those that wait only when a worker next asks for one.
-      const next = Promise.all([queue.getJobs(['wait'], 0, 0, true), queue.getJobs(['delayed'], 0, 0, true)]);
-      const jobs: (TaskJob | undefined)[] = (await answered(next)).flat();
-      const sinceMs = jobs.map(async (job) => {
-        // It began to run just now.
-        if (job === undefined) return Number.POSITIVE_INFINITY;
-        const first = await answered(redis.lindex(keys.wokenBy(job.data.key), 0));
-        const wokenMs = first === null ? undefined : (JSON.parse(first) as Wake).atMs;
-        return Math.min(job.timestamp + (job.opts.delay ?? 0), wokenMs ?? Number.POSITIVE_INFINITY);
-      });
-      const runLateMs = Date.now() - Math.min(...(await Promise.all(sinceMs)));
-      return Math.max(runLateMs, await answered(lookLateMs(redis, kube)));
+      const late = [keys.due, keys.looks].map((set) => lateMs(redis, set));
+      const [[next], ...lates] = await answered(Promise.all([queue.getJobs(['wait'], 0, 0, true), ...late]));
+      return Math.max(next ? Date.now() - next.timestamp : 0, ...lates);
     },
     async close() {
       await queue.close();

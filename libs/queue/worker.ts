@@ -6,12 +6,12 @@ import { wait } from '../service/backoff.ts';
 import { type Log, tellFirst } from '../service/log.ts';
 import { createOutage, type Outage, shareOutage } from '../service/outage.ts';
 import { LockWatchingWorker, retryDelayMs, tellRefusal } from './bull-worker.ts';
-import { chaseOverdue, noteDue } from './due.ts';
+import { startClock } from './due.ts';
 import { type LockWatch, watchLock } from './lock.ts';
 import { type LookHandler, lookForEver } from './looks.ts';
 import { openRedis, queueName, queuePrefix, refusalOf } from './redis.ts';
 import { type Outcome, runTask, type TaskHandler } from './run.ts';
-import { addLaterTask, openQueue, type TaskData } from './task.ts';
+import { addTask, openQueue, type TaskData } from './task.ts';
 
 export interface WorkerOptions extends ServerAccess {
   kube: string;
@@ -84,6 +84,15 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     sparing[refused.active ? 'debug' : 'warn']({ key, reason: messageOf(error) }, message);
   };
 
+  const clock = startClock({ redis, queue, kube, log, signal: stop.signal });
+  /** What asks for the next run of a key; `close` waits for it. */
+  const request = (key: string, asked: Promise<void>) => {
+    const answered: Promise<void> = asked
+      .catch((error) => warn(error, key, 'a requeue was lost, and is made up for within 10 s'))
+      .finally(() => requests.delete(answered));
+    requests.add(answered);
+  };
+
   const process = async (job: Job<TaskData, Outcome>): Promise<Outcome> => {
     const { key } = job.data;
     const id = job.id ?? key;
@@ -103,7 +112,8 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
         refused.end();
         return handler(task, signal);
       });
-      await noteDue(redis, kube, key, outcome);
+      // Not waited for, so that it leaves in one write with the end of the task.
+      request(key, clock.noteDue(key, outcome));
       return outcome;
     } catch (error) {
       warn(error, key, 'a run was cut off; the key runs again');
@@ -120,11 +130,6 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     }
   };
 
-  /** As BullMQ tells of a new task. Where Redis is away or refuses, the wait ends by itself. */
-  const rouse = () => {
-    if (redis.status === 'ready') redis.zadd(queue.toKey('marker'), 0, '0').catch(() => {});
-  };
-
   const worker = new LockWatchingWorker(
     queueName(kube),
     process,
@@ -138,24 +143,15 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
       // A task whose workers keep dying is still due; that it kills them is for the pass to find out.
       maxStalledCount: Number.MAX_SAFE_INTEGER,
       runRetryDelay: retryDelayMs,
-      // Seconds. How long an idle worker may sleep on a connection that died without a word; 10, while any task waits for a delay.
-      drainDelay: 2,
+      // Seconds. How long an idle worker may sleep on a connection that died without a word. A quiet Redis ends the wait at its
+      // next round of chores, and ours has but one a second (`hz`).
+      drainDelay: 9.5,
     },
-    { locks, refused, stopping: stop.signal, rouse },
+    { locks, refused, stopping: stop.signal, redis },
   );
 
-  const runLater = (key: string, { againAfterMs = 0 }: Outcome) => {
-    const request: Promise<void> = addLaterTask(queue, key, againAfterMs)
-      .catch((error) => warn(error, key, 'a requeue was lost, and is made up for when it is overdue'))
-      .finally(() => requests.delete(request));
-    requests.add(request);
-  };
-  // BullMQ says so only after Redis has accepted that the task ended under its own lock.
-  worker.on('completed', (job, outcome) => {
-    if (outcome.againAfterMs !== undefined) runLater(job.data.key, outcome);
-  });
   worker.on('failed', (job) => {
-    if (job !== undefined) runLater(job.data.key, {});
+    if (job !== undefined) request(job.data.key, addTask(queue, job.data.key));
   });
   worker.on('error', (error) => {
     tellRefusal(refused, error);
@@ -164,7 +160,6 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     sparing[ofConnection ? 'debug' : 'warn']({ reason: messageOf(error) }, 'queue error');
   });
   worker.run().catch((error) => log.error({ reason: messageOf(error) }, 'the queue worker ended'));
-  const chasing = chaseOverdue({ redis, queue, kube, log, signal: stop.signal });
   const looking = lookForEver({ redis, queue, kube, concurrency, log: sparing, signal: stop.signal }, look);
 
   return {
@@ -178,7 +173,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
         await endsWithin(runsEnded(), abortGraceMs);
       }
       // What Redis has not confirmed by then is cut off: the locks run out and another worker takes over.
-      await endsWithin(Promise.all([closed, chasing, looking]), confirmTimeoutMs);
+      await endsWithin(Promise.all([closed, clock.ended, looking]), confirmTimeoutMs);
       for (const connection of [redis, ...copies]) connection.disconnect();
       await worker.abandon();
     },

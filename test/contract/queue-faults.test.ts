@@ -171,20 +171,40 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       ),
     ));
 
-  test('a requeue that got lost is made up for', () =>
+  test('a task that got lost is made up for', () =>
+    withRedis(async (redis) => {
+      const kube = `lost-${process.pid}-${redis.port}`;
+      const tasks = connectTasks({ url: redis.url, kube, log: createTestLog(), ...patience });
+      await tasks.wake('etcd/a/x', { eventId: '1' });
+      const script = `for _, key in ipairs(redis.call('KEYS', ARGV[1])) do redis.call('DEL', key) end`;
+      await redisCommand(redis, `EVAL "${script}" 0 quorate:reconcile-${kube}:*`);
+      assert.equal((await tasks.counts()).waiting, 0);
+      await tasks.close();
+      const runsForIt = async ({ runs }: TestQueue) =>
+        assert.deepEqual((await until('it runs', () => runs[0])).wokenBy, [{ eventId: '1' }]);
+      await withQueue(redis, runsForIt, undefined, { kube, ...lock });
+    }));
+
+  test('an event that comes alone costs eight commands, its requeue included', () =>
     withRedis((redis) =>
       withQueue(
         redis,
-        async ({ kube, tasks, runs }) => {
-          await tasks.wake('etcd/a/x', { eventId: '1' });
-          await until('it is due again', async () => (await tasks.counts()).delayed === 1);
-          const script = `for _, key in ipairs(redis.call('KEYS', ARGV[1])) do redis.call('DEL', key) end`;
-          await redisCommand(redis, `EVAL "${script}" 0 quorate:reconcile-${kube}:*`);
-          assert.equal((await tasks.counts()).delayed, 0);
-          await until('it runs again', () => runs.length > 1);
+        async ({ tasks, runs }) => {
+          const eventCount = 100;
+          const startedMs = performance.now();
+          for (let index = 0; index < eventCount; index++) {
+            await tasks.wake(`etcd/a/${index}`, { eventId: '1' });
+            await until('it runs', () => runs.length > index);
+          }
+          // Commands that scripts call are counted, too, and those are others.
+          const calls = (await redisCommand(redis, 'INFO commandstats')).matchAll(
+            /_(?:eval\w*|bzpopmin):calls=(\d+)/g,
+          );
+          const count = [...calls].reduce((sum, [, each]) => sum + Number(each), 0);
+          const chores = 20 + (performance.now() - startedMs) / 500;
+          assert.ok(count > eventCount && count <= 8.5 * eventCount + chores, `${count} commands`);
         },
-        async () => ({ requeueAfterMs: 2000 }),
-        lock,
+        async () => ({ requeueAfterMs: 3_600_000 }),
       ),
     ));
 
