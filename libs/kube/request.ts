@@ -1,7 +1,7 @@
 import { addAbortSignal, type Readable } from 'node:stream';
-import { type Dispatcher, request as send } from 'undici';
 import { QuorateError } from '../errors/catalogue.ts';
 import type { AccessSource } from './access.ts';
+import { type Exchange, forStream, forText, type Response, unlessAborted } from './exchange.ts';
 import { failureOf, type Reply, unreachable } from './failure.ts';
 import { createPause, type Pause, retryAfterSecondsOf } from './pause.ts';
 
@@ -43,17 +43,17 @@ export function openRequests(source: AccessSource, options: RequestsOptions): Re
     ask(asked) {
       return answered(asked, () =>
         within(timeoutMs, asked.signal, async (signal) =>
-          readReply(asked, await dispatch(source, options, pause, asked, signal)),
+          readReply(asked, await dispatch(source, options, pause, asked, signal, forText)),
         ),
       );
     },
     stream(asked) {
       return answered(asked, () =>
         within(timeoutMs, asked.signal, async (signal) => {
-          const response = await dispatch(source, options, pause, asked, signal);
-          const { statusCode, body } = response;
-          if (statusCode < 300) return asked.signal ? addAbortSignal(asked.signal, body) : body;
-          throw failureOf(await readReply(asked, response));
+          const response = await dispatch(source, options, pause, asked, signal, forStream);
+          const { body } = response;
+          if (typeof body === 'string') throw failureOf(readReply(asked, { ...response, body }));
+          return asked.signal ? addAbortSignal(asked.signal, body) : body;
         }),
       );
     },
@@ -63,9 +63,9 @@ export function openRequests(source: AccessSource, options: RequestsOptions): Re
 
 const nameOf = (asked: Asked): string => `${asked.method} ${asked.path}`;
 
-async function readReply(asked: Asked, response: Dispatcher.ResponseData): Promise<Reply> {
+function readReply(asked: Asked, response: Response<string>): Reply {
   const { statusCode: status, headers } = response;
-  const body = parse(await response.body.text(), status);
+  const body = parse(response.body, status);
   return { status, body, request: nameOf(asked), retryAfterSeconds: retryAfterSecondsOf(status, headers) };
 }
 
@@ -93,20 +93,23 @@ async function within<Result>(
 }
 
 /** Sends once, and once more with credentials read anew where the API did not accept them. */
-async function dispatch(
+async function dispatch<Body>(
   source: AccessSource,
   { userAgent, turn, timeoutMs }: RequestsOptions,
   pause: Pause,
   asked: Asked,
   signal: AbortSignal,
-): Promise<Dispatcher.ResponseData> {
+  exchange: Exchange<Body>,
+): Promise<Response<Body>> {
   const attempt = async () => {
     await turn?.(signal);
     await pause.end(nameOf(asked), timeoutMs / 2, signal);
     signal.throwIfAborted();
     const { server, headers, dispatcher } = await unlessAborted(source.access(), signal);
-    const sent = send(`${server}${asked.path}`, {
-      dispatcher,
+    const { origin, pathname: path } = new URL(`${server}${asked.path}`);
+    const request = {
+      origin,
+      path,
       method: asked.method,
       query: asked.query ?? {},
       headers: {
@@ -116,20 +119,17 @@ async function dispatch(
         ...(asked.body === undefined ? {} : { 'content-type': asked.contentType ?? 'application/json' }),
       },
       body: asked.body === undefined ? null : JSON.stringify(asked.body),
-      signal,
       // The signal bounds the request; a watch has no bound on its length.
       headersTimeout: 0,
       bodyTimeout: 0,
-    });
-    // A request that has no connection yet would end by its signal only when that is made.
-    const response = await unlessAborted(sent, signal);
+    };
+    const response = await exchange(dispatcher, request, signal);
     const seconds = retryAfterSecondsOf(response.statusCode, response.headers);
     if (seconds !== undefined) pause.begin(seconds);
     return response;
   };
   const response = await attempt();
   if (response.statusCode !== 401) return response;
-  await response.body.dump();
   source.reload();
   return attempt();
 }
@@ -151,18 +151,5 @@ function parse(text: string, status: number): unknown {
   } catch (error) {
     if (status < 300) throw error;
     return text;
-  }
-}
-
-/** `promise`, or the signal's reason where that comes first. */
-async function unlessAborted<Result>(promise: Promise<Result>, signal: AbortSignal): Promise<Result> {
-  signal.throwIfAborted();
-  const aborted = Promise.withResolvers<never>();
-  const onAbort = () => aborted.reject(signal.reason);
-  signal.addEventListener('abort', onAbort, { once: true });
-  try {
-    return await Promise.race([promise, aborted.promise]);
-  } finally {
-    signal.removeEventListener('abort', onAbort);
   }
 }

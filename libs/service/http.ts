@@ -1,4 +1,4 @@
-import { createServer, type ServerResponse } from 'node:http';
+import type { ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Registry } from 'prom-client';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
@@ -19,7 +19,8 @@ export async function serveHttp(port: number, health: Health, metrics: Registry)
       response.setHeader('content-type', metrics.contentType).end(text);
     },
   };
-  const server = createServer((request, response) => {
+  // An `import` of it would load Node's own undici as well, 6 MiB.
+  const server = process.getBuiltinModule('node:http').createServer((request, response) => {
     const answer = request.method === 'GET' ? answers[request.url ?? ''] : undefined;
     if (answer === undefined) response.writeHead(404).end();
     else Promise.resolve(answer(response)).catch((error) => verdict(response, [messageOf(error)]));

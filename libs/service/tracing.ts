@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { describeError } from '../errors/catalogue.ts';
 import { formatTraceparent, readTraceparent, type TraceContext } from './traceparent.ts';
 
@@ -32,11 +32,14 @@ export interface Span {
   end(options?: { endMs?: number; error?: string; attributes?: SpanAttributes }): void;
 }
 
+/** 32 digits. Unlike `randomBytes`, this draws from a store that is filled seldom. */
+const randomHex = (): string => randomUUID().replaceAll('-', '');
+
 /** Keeps nothing. What belongs together still has one trace id, by which logs and records can be searched. */
 export const noTracing: Tracing = {
   start(_name, { parent } = {}) {
-    const traceId = readTraceparent(parent)?.traceId ?? randomBytes(16).toString('hex');
-    const spanId = randomBytes(8).toString('hex');
+    const traceId = readTraceparent(parent)?.traceId ?? randomHex();
+    const spanId = randomHex().slice(16);
     return { context: { traceId, spanId, sampled: false }, end() {} };
   },
   async close() {},

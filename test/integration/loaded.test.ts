@@ -10,6 +10,7 @@ registerHooks({ load: (url, context, next) => (console.log(url), next(url, conte
 await import('./libs/engines/index.ts');
 await import('./libs/service/run.ts');
 await import('./services/operator/service.ts');
+console.log(process.moduleLoadList.join());
 (await import('./libs/kube/kubeconfig.ts')).parseKubeconfig('kind: Config');`;
 
 test('a process loads nothing large that it may never need', async () => {
@@ -30,4 +31,8 @@ test('a process loads nothing large that it may never need', async () => {
     ...['@opentelemetry/sdk', '@kubernetes/client-node/dist/gen/models/'],
   ];
   assert.deepEqual(large.filter(isLoaded), []);
+  assert.ok(
+    stdout.includes('NativeModule http,') && !stdout.includes('internal/deps/undici'),
+    "Node's own undici",
+  );
 });

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
-import { type IncomingMessage, request as requestPlain } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import { request as requestTls } from 'node:https';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -140,6 +140,8 @@ async function* snapshotOf(host: string, { password = '', tls, signal }: Access)
     ...{ host, port: ports.admin, path: '/commands/snapshot?streaming=true', signal, agent: false },
     headers: { Authorization: `digest super:${password}` },
   } as const;
+  // An `import` of it would load Node's own undici into every service.
+  const { request: requestPlain } = process.getBuiltinModule('node:http');
   const request = tls ? requestTls({ ...options, ca: tls.authority }) : requestPlain(options);
   const [response] = (await once(request.end(), 'response')) as [IncomingMessage];
   if (response.statusCode !== 200 || !response.headers['content-type']?.includes('octet-stream')) {
