@@ -9,6 +9,9 @@ const redelivery = { baseMs: 200, capMs: 5000 };
 /** What somebody has to put right first may take days, and wait in hundreds of messages: less often, in the end. */
 const refusedRedelivery = { baseMs: 200, capMs: 30_000 };
 
+/** Acknowledgements wait so long for others, since one write for many costs hardly more than one for each. */
+const acknowledgeAfterMs = 50;
+
 export interface Handling extends Omit<Durable, 'prefetch'> {
   /** How many messages this process handles at once, and how many it has ready beside them. */
   concurrency: number;
@@ -28,13 +31,27 @@ export async function handleMessages(
   const running = new Map<JsMsg, Promise<void>>();
   const failures = tellFailures(connection, durable.name);
 
+  const handled: (() => void)[] = [];
+  let acknowledging: NodeJS.Timeout | undefined;
+  const acknowledge = (): void => {
+    clearTimeout(acknowledging);
+    acknowledging = undefined;
+    try {
+      for (const each of handled.splice(0)) each();
+    } catch (error) {
+      // The connection is being closed.
+      connection.log.debug({ reason: messageOf(error) }, 'messages were not acknowledged, and come again');
+    }
+  };
+
   const run = async (message: JsMsg): Promise<void> => {
     const generation = connection.generation();
     // The number of a message in a stream that was lost may be another message's in the new one.
     const isOfThisStream = () => generation === connection.generation();
     try {
       await handle(message);
-      if (isOfThisStream()) message.ack();
+      handled.push(() => isOfThisStream() && message.ack());
+      acknowledging ??= setTimeout(acknowledge, acknowledgeAfterMs);
       failures.handled(message);
     } catch (error) {
       const range = describeError(error).retryable ? redelivery : refusedRedelivery;
@@ -55,6 +72,7 @@ export async function handleMessages(
     await Promise.all(running.values());
   } finally {
     clearInterval(progress);
+    acknowledge();
   }
 }
 

@@ -52,6 +52,7 @@ export function openOutbox(
   const late = new Set<string>();
   /** Whether NATS did not take the record that it was asked for last. */
   let away = false;
+  let soon: NodeJS.Immediate | undefined;
   const stop = new AbortController();
   const unsubscribe = bus.onRestored(() => recorder.forget());
 
@@ -81,6 +82,8 @@ export function openOutbox(
   }
 
   function sendMore(): void {
+    clearImmediate(soon);
+    soon = undefined;
     while (sending.size < inFlight && !stop.signal.aborted) {
       const index = waiting.findIndex(({ decision }) => !sending.has(decision.key));
       const [item] = index < 0 ? [] : waiting.splice(index, 1);
@@ -118,7 +121,8 @@ export function openOutbox(
       recorder.forget(given.decision.key);
       given.tell(false);
     }
-    sendMore();
+    // The records of one turn of the event loop leave in one write.
+    soon ??= setImmediate(sendMore);
   }
 
   /** What a pass is told of its record, once. */
@@ -150,6 +154,7 @@ export function openOutbox(
     },
     async close() {
       unsubscribe();
+      sendMore();
       const timer = setTimeout(() => stop.abort(), 2000);
       while (sending.size > 0) await Promise.all(sending.values());
       clearTimeout(timer);
