@@ -30,6 +30,8 @@ const workerCounts = { small: 1, replicated: 2 };
 const settings = { ALL_ENGINES: 'yes', QUORATE_USAGE_MS: '900000' };
 
 const events = { events: 2000, perSecond: 100 };
+/** A few collections of garbage decide the p99 of one. */
+const rounds = 3;
 
 /** A Quorate of its own for each size and number of clusters. */
 interface Case {
@@ -98,11 +100,13 @@ async function measureRest(cases: readonly Case[], overMs: number): Promise<stri
   const requestCount = async (stand: Stand) => sumOf(await stand.apiMetrics(), 'apiserver_request_total');
   const measure = async ({ size, count, stand }: Case) => {
     const requestsBefore = await requestCount(stand);
-    const cpuMs = await cpuMsOver(stand, overMs / 1000, () => sleep(overMs));
+    const spent = startCounting(stand);
+    await sleep(overMs);
+    const cpuMs = spent();
     const perHour = (((await requestCount(stand)) - requestsBefore) * 3_600_000) / overMs;
     return [
       `\n${size}, ${count} clusters, at rest for ${overMs / 1000} s`,
-      line('processor, ms a second', cpuMs),
+      line('processor, ms a second', divided(cpuMs, overMs / 1000)),
       line('own memory, MiB', memoryOf(stand, ownMiB)),
       line('resident memory, MiB', memoryOf(stand, residentMiB)),
       `  requests to the API: ${perHour.toFixed(0)} an hour; load of the machine: ${loadavg()[0]}`,
@@ -115,32 +119,40 @@ async function measureEvents(stand: Stand, count: number, log: Log): Promise<voi
   const clusters = Array.from({ length: count }, (_, index) => clusterOf(index));
   // The first passes of a process are slow.
   await measureDelays(stand, clusters, events);
-  await untilResting(stand, count);
-  const passesBefore = await stand.passCount();
-  let delays = '';
-  const cpuMs = await cpuMsOver(stand, events.events, async () => {
-    const { p50, p99 } = await measureDelays(stand, clusters, events);
-    delays = `p50 ${p50} ms, p99 ${p99} ms`;
-  });
-  const passes = ((await stand.passCount()) - passesBefore) / events.events;
-  log(line('processor, ms an event', cpuMs));
-  log(`  event → pass start: ${delays}; ${passes.toFixed(2)} passes an event`);
-  const perSecond = await measurePasses(stand, clusters, { atLeastMs: 8000 });
-  log(`  a backlog: ${perSecond.toFixed(0)} passes a second; load of the machine: ${loadavg()[0]}`);
+  for (let round = 0; round < rounds; round++) {
+    await untilResting(stand, count);
+    const { result, cpuMs, passes } = await costOf(stand, () => measureDelays(stand, clusters, events));
+    const { p50, p99 } = result;
+    log(line('processor, ms an event', divided(cpuMs, events.events)));
+    log(
+      `  event → pass start: p50 ${p50} ms, p99 ${p99} ms; ${(passes / events.events).toFixed(2)} passes an event`,
+    );
+  }
+  const { result, cpuMs, passes } = await costOf(stand, () =>
+    measurePasses(stand, clusters, { atLeastMs: 20_000 }),
+  );
+  log(`  a backlog: ${result.toFixed(0)} passes a second; load of the machine: ${loadavg()[0]}`);
+  log(line('processor, ms a pass of it', divided(cpuMs, passes), 2));
+  const others = notOurs.reduce((sum, part) => sum + (cpuMs.get(part) ?? 0), 0) / passes;
+  log(`  the API, the members and the benchmark take ${others.toFixed(2)} ms more`);
 }
 
-/** The processor time of each part while the work is done, in milliseconds for each of so many units. */
-async function cpuMsOver(
-  stand: Stand,
-  units: number,
-  work: () => Promise<unknown>,
-): Promise<Map<string, number>> {
-  const before = cpuOf(stand);
-  await work();
-  return new Map(
-    [...cpuOf(stand)].map(([part, seconds]) => [part, ((seconds - (before.get(part) ?? 0)) * 1000) / units]),
-  );
+async function costOf<Result>(stand: Stand, work: () => Promise<Result>) {
+  const passesBefore = await stand.passCount();
+  const spent = startCounting(stand);
+  const result = await work();
+  return { result, cpuMs: spent(), passes: (await stand.passCount()) - passesBefore };
 }
+
+/** Tells the processor time of each part from now on, in milliseconds. */
+function startCounting(stand: Stand): () => Map<string, number> {
+  const before = cpuOf(stand);
+  return () =>
+    new Map([...cpuOf(stand)].map(([part, seconds]) => [part, (seconds - (before.get(part) ?? 0)) * 1000]));
+}
+
+const divided = (byPart: Map<string, number>, units: number) =>
+  new Map([...byPart].map(([part, value]) => [part, value / units]));
 
 function memoryOf(stand: Stand, mibOf: (pid: number | undefined) => number): Map<string, number> {
   const memory = new Map<string, number>();
@@ -150,10 +162,10 @@ function memoryOf(stand: Stand, mibOf: (pid: number | undefined) => number): Map
 }
 
 /** All that is Quorate's, what of it the services take, and each part. */
-function line(title: string, byPart: Map<string, number>): string {
+function line(title: string, byPart: Map<string, number>, digits = 1): string {
   const ours = [...byPart].filter(([part]) => !notOurs.includes(part));
-  const sum = (parts: typeof ours) => parts.reduce((all, [, value]) => all + value, 0).toFixed(1);
+  const sum = (parts: typeof ours) => parts.reduce((all, [, value]) => all + value, 0).toFixed(digits);
   const services = sum(ours.filter(([part]) => !servers.includes(part)));
-  const parts = ours.map(([part, value]) => `${part} ${value.toFixed(1)}`).join(', ');
+  const parts = ours.map(([part, value]) => `${part} ${value.toFixed(digits)}`).join(', ');
   return `  ${title}: ${sum(ours)} in all, ${services} in services (${parts})`;
 }
