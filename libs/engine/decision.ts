@@ -158,6 +158,12 @@ export const decisionSchema = z
       })
       .optional()
       .describe('Why the pass ended early: what could not be read or planned, or which step failed.'),
+    nothingNew: z
+      .literal(true)
+      .optional()
+      .describe(
+        'The pass did nothing, and planned the status that the resource had. The observer leaves it out.',
+      ),
     durationMs: z
       .object({
         observe: z.number().describe('Gathering the facts.'),

@@ -7,6 +7,7 @@ import { createMemoryKube, type MemoryKube } from '../kube/memory-kube.ts';
 import { type KubeObject, resourceTypes } from '../kube/object.ts';
 import type { ActContext, Engine, Plan } from './contract.ts';
 import { decisionSchema } from './decision.ts';
+import { nextStatus } from './next-status.ts';
 import { runPass } from './pass.ts';
 import { replay } from './replay.ts';
 import { everything, type Scope } from './scope.ts';
@@ -101,6 +102,20 @@ test('a pass observes, plans and acts, and its record tells all of it in the pub
   );
   assert.equal(decision.error, undefined);
   assert.deepEqual(decisionSchema.parse(JSON.parse(JSON.stringify(decision))), decision);
+});
+
+test('a record says that it has nothing new only if nothing was done, and the status is as it was planned', async () => {
+  const kube = kubeWith({ count: 1 });
+  const resource = kube.kept(type)[0] ?? assert.fail();
+  await pass(kube);
+  const unwritten = await pass(kube);
+  assert.equal(unwritten.nothingNew, undefined);
+  resource['status'] = nextStatus({}, [unwritten], '2026-12-26T00:00:00Z');
+  assert.equal((await pass(kube)).nothingNew, true);
+  kube.remove(resourceTypes.pod, kube.kept(resourceTypes.pod)[0] ?? assert.fail());
+  assert.equal((await pass(kube)).nothingNew, undefined, 'its step is told in an Event');
+  resource.metadata.generation = 5;
+  assert.equal((await pass(kube)).nothingNew, undefined, 'a new generation is observed');
 });
 
 test('a resource that is left to another operator is read, and nothing else is done or said', async () => {

@@ -9,6 +9,7 @@ import type { Engine, StepAction } from './contract.ts';
 import { decide } from './decide.ts';
 import { type Decision, decisionFormat } from './decision.ts';
 import { whyUnfit } from './fit.ts';
+import { nextStatus, type WrittenStatus } from './next-status.ts';
 import { patchAsRead } from './patch.ts';
 import { leftAlone, notOurs, type Scope } from './scope.ts';
 import { redact } from './secrets.ts';
@@ -106,11 +107,18 @@ export async function runPass(options: PassOptions): Promise<Decision> {
     decision.steps = acted.records;
     if (acted.error) decision.error = acted.error;
     decision.durationMs.act = now() - plannedMs;
+    if (read && isNothingNew(decision, read)) decision.nothingNew = true;
   } catch (error) {
     decision.error = describeFailure(error, signal);
   }
   return decision;
 }
+
+/** The status is read for this alone, when all is decided and done. If it has changed since, that change wakes another pass. */
+const isNothingNew = (decision: Decision, { status = {} }: KubeObject): boolean =>
+  decision.steps.length === 0 &&
+  decision.error === undefined &&
+  nextStatus(status as WrittenStatus, [decision], `${decision.time.slice(0, 19)}Z`) === undefined;
 
 /** Writes annotations on the resource, unless it has changed since it was read. */
 const annotate =

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Decision, StepRecord } from '../../libs/engine/decision.ts';
+import type { WrittenCondition, WrittenStatus } from '../../libs/engine/next-status.ts';
 import { eventsOf } from './events.ts';
-import type { WrittenCondition, WrittenStatus } from './status.ts';
 
 const resource = {
   apiVersion: 'etcd.database.coreos.com/v1beta2',

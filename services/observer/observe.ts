@@ -1,12 +1,12 @@
 import type { Engine } from '../../libs/engine/contract.ts';
 import type { Decision } from '../../libs/engine/decision.ts';
+import { nextStatus, shareOf, statusPatch, type WrittenStatus } from '../../libs/engine/next-status.ts';
 import { describeError, isError } from '../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { parseKey } from '../../libs/kube/key.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
 import { eventsOf } from './events.ts';
-import { nextStatus, shareOf, statusPatch, type WrittenStatus } from './status.ts';
 
 /** The most times a status is written again because the resource changed in between. */
 const attempts = 10;
@@ -32,6 +32,8 @@ export interface Writing {
  * everything is written by whoever has that one, and each record comes to some observer until it is acknowledged.
  * Later means later in the stream, which is the order of passes, because a pass holds its cluster until its record is
  * stored; where one was late, another pass of the cluster is recorded behind it (services/worker/outbox.ts).
+ * A record with `nothingNew` counts among the later ones, and is not written by itself. An earlier one may be written just before
+ * it is stored: that write is an event, and the pass that it wakes has news again.
  *
  * Throws as the verbs of the kube do. What was refused may be tried again whenever that is: what is true by then is
  * written. Where a later decision says everything, it succeeds in place of this one, so that of a cluster whose

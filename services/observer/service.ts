@@ -35,6 +35,7 @@ export function observerService(engines: Engine[]): Service<typeof observerSetti
         const counted = counting(kube);
         const consumed = { durable: `observer-${kube.id}`, kube: kube.id, signal: kubeSignal };
         return bus.consumeDecisions(consumed, async (record, meta) => {
+          if (record['nothingNew'] === true) return;
           const decision = readDecision(record);
           const later = () => readable(bus.laterRecords(meta));
           await health.work(`the status of ${kube.id}: ${decision.key}`, () =>

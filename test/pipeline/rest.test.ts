@@ -70,6 +70,21 @@ test('clusters at rest are looked at, and neither get a pass nor cost a request 
   await rest();
 });
 
+test('an event that changes nothing costs the requests of its passes, and none of the observer', async () => {
+  const before = await rest();
+  await stand.tasks.wake(`toy/${namespace}/${one}`, { eventId: 'for nothing' });
+  await until('it has a pass', async () => (await costs()).passes > before.passes);
+  const after = await rest();
+  // The resource, and the list of its ConfigMaps.
+  assert.equal(after.requests - before.requests, 2 * (after.passes - before.passes));
+});
+
+test('a status that somebody has changed is written again', async () => {
+  await rest();
+  await stand.kube.patchStatus(toyType, namespace, one, { status: { member: 'changed by hand' } });
+  await says(one, ({ member }) => member === 'well');
+});
+
 test('a member that changes or falls silent leads to a pass, and so does one that speaks again', async () => {
   await rest();
   await stand.tellMember(one, { says: 'changed', afterMs: 0 });

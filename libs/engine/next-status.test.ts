@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Condition, Plan } from '../../libs/engine/contract.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
-import { nextStatus, shareOf, statusPatch, type WrittenStatus } from './status.ts';
+import type { Condition, Plan } from './contract.ts';
+import type { Decision } from './decision.ts';
+import { nextStatus, shareOf, statusPatch, type WrittenStatus } from './next-status.ts';
 
 const early = '2026-01-01T00:00:00Z';
 const late = '2026-01-01T00:05:00Z';

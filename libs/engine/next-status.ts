@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import { blockedText, type StandingBlock } from '../../libs/engine/blocked.ts';
-import type { Condition } from '../../libs/engine/contract.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
+import { blockedText, type StandingBlock } from './blocked.ts';
+import type { Condition } from './contract.ts';
+import type { Decision } from './decision.ts';
 import { failing, type Standing, standingOf } from './standing.ts';
 
 /** So long an error stands in a status before other words for it are told, in milliseconds. */

@@ -1,6 +1,6 @@
-import type { Blocked } from '../../libs/engine/contract.ts';
-import { type Decision, failsLastingly } from '../../libs/engine/decision.ts';
-import { catalogue, type ErrorCode } from '../../libs/errors/catalogue.ts';
+import { catalogue, type ErrorCode } from '../errors/catalogue.ts';
+import type { Blocked } from './contract.ts';
+import { type Decision, failsLastingly } from './decision.ts';
 
 /** What stands in a cluster's way, under a word for it; or that nothing does. */
 export type Standing = { reason: string; blocked: Blocked } | 'free';
