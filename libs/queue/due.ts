@@ -1,3 +1,4 @@
+import type { Job } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import { nextTickMs } from '../service/backoff.ts';
@@ -5,7 +6,7 @@ import type { Log } from '../service/log.ts';
 import { textOf } from './looks.ts';
 import { dueAgainMs, keysOf, nowByRedis } from './redis.ts';
 import type { Outcome } from './run.ts';
-import { addTask, type TaskQueue } from './task.ts';
+import { addTask, type TaskData, type TaskQueue } from './task.ts';
 
 /**
  * When each key is due to run again, by the clock of Redis. It gets its task only then: BullMQ's delayed tasks cost more, and go by
@@ -19,11 +20,14 @@ const stepMs = 100;
 /** How many keys are asked for at once. */
 const pageSize = 1000;
 
+/** Only for who still has the lock: a note that was held up on its way must not replace that of a later run. */
 const note = `${nowByRedis}
-redis.call('ZADD', KEYS[1], nowMs + ARGV[2], ARGV[1])
-if not ARGV[3] then return end
-redis.call('HSET', KEYS[3], ARGV[1], ARGV[3])
-redis.call('ZADD', KEYS[2], nowMs + string.match(ARGV[3], '^%d+'), ARGV[1])`;
+if redis.call('GET', KEYS[4]) ~= ARGV[1] then return end
+if not ARGV[3] then return redis.call('ZREM', KEYS[1], ARGV[2]) end
+redis.call('ZADD', KEYS[1], nowMs + ARGV[3], ARGV[2])
+if not ARGV[4] then return end
+redis.call('HSET', KEYS[3], ARGV[2], ARGV[4])
+redis.call('ZADD', KEYS[2], nowMs + string.match(ARGV[4], '^%d+'), ARGV[2])`;
 
 /** Takes the keys that are due, and says how long it is until the next. */
 const take = `${nowByRedis}
@@ -41,8 +45,8 @@ export async function ensureDue(redis: Redis, kube: string, key: string): Promis
 }
 
 export interface Clock {
-  /** Notes when the key runs again, and its looks until then; without a time, only an event will wake it. Rejects as Redis does. */
-  noteDue(key: string, outcome: Outcome): Promise<void>;
+  /** Notes when the key of a task runs again, and its looks until then; without a time, only an event will wake it. Rejects as Redis does. */
+  noteDue(running: Job<TaskData>, outcome: Outcome): Promise<void>;
   ended: Promise<void>;
 }
 
@@ -78,10 +82,10 @@ export function startClock(options: {
 
   return {
     ended: run(),
-    async noteDue(key, { againAfterMs, look }) {
-      if (againAfterMs === undefined) return void (await redis.zrem(due, key));
-      await redis.eval(note, 3, due, looks, notes, key, againAfterMs, ...(look ? [textOf(look)] : []));
-      ringAfter(againAfterMs);
+    async noteDue({ id, token = '', data }, { againAfterMs, look }) {
+      const when = againAfterMs === undefined ? [] : [againAfterMs, ...(look ? [textOf(look)] : [])];
+      await redis.eval(note, 4, due, looks, notes, queue.toKey(`${id}:lock`), token, data.key, ...when);
+      if (againAfterMs !== undefined) ringAfter(againAfterMs);
     },
   };
 }

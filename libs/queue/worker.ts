@@ -113,7 +113,7 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
         return handler(task, signal);
       });
       // Not waited for, so that it leaves in one write with the end of the task.
-      request(key, clock.noteDue(key, outcome));
+      request(key, clock.noteDue(job, outcome));
       return outcome;
     } catch (error) {
       warn(error, key, 'a run was cut off; the key runs again');

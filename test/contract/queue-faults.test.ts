@@ -185,6 +185,23 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       await withQueue(redis, runsForIt, undefined, { kube, ...lock });
     }));
 
+  test('who has lost the lock without knowing it does not say when the key runs again', () =>
+    withRedis(async (redis) => {
+      const kube = `unlocked-${process.pid}-${redis.port}`;
+      const handler = async () => {
+        const [lockKey] = /quorate:\S+:lock/.exec(await redisCommand(redis, 'KEYS *:lock')) ?? [];
+        await redisCommand(redis, `SET ${lockKey} of-a-successor`);
+        return { requeueAfterMs: 3_600_000 };
+      };
+      const body = async ({ tasks, log }: TestQueue) => {
+        await tasks.wake('etcd/a/x', { eventId: '1' });
+        await until('its end is refused', () => log.lines.some(({ level }) => level === 'warn'));
+        const soon = await redisCommand(redis, `ZRANGEBYSCORE quorate-due:${kube} 0 ${Date.now() + 60_000}`);
+        assert.match(soon, /etcd\/a\/x/);
+      };
+      await withQueue(redis, body, handler, { kube, ...keptLock });
+    }));
+
   test('an event that comes alone costs eight commands, its requeue included', () =>
     withRedis((redis) =>
       withQueue(
