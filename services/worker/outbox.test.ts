@@ -90,6 +90,7 @@ test('of two clusters, one waits not for the other; each cluster has one record 
   send(outbox, pass('a one', 1));
   send(outbox, pass('a two', 2));
   send(outbox, pass('b one', 1, 'b'), 'b');
+  await until('records are on their way', () => sent.length > 0);
   assert.deepEqual(sent, ['a one', 'b one']);
   answer();
   await until('all is sent', () => sent.length === 3);
@@ -174,7 +175,7 @@ test('of records that are too many to keep the oldest are given up, and all the 
   const outbox = openOutbox(nats, wake, log);
   nats.state.isThere = false;
   const names = Array.from({ length: 1100 }, (_, index) => `c${index}`);
-  for (const name of names) send(outbox, pass(name, 1, name), name);
+  await Promise.all(names.map((name) => outbox.send({ ...key, name }, pass(name, 1, name), held)));
   nats.state.isThere = true;
   await until('every cluster is woken', () => woken.length === names.length);
   assert.deepEqual(woken.sort(), names.map((name) => `etcd/default/${name}`).sort());
