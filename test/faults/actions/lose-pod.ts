@@ -16,8 +16,9 @@ export const losePod = action(
     const pods = await chooseMembers(scene, cluster, which);
     const now = force ? ['--force', '--grace-period=0'] : [];
     const uids = pods.map((pod) => cluster.pod(pod).metadata.uid);
-    if (claim) await scene.stage.kubectl('delete', 'persistentvolumeclaim', ...pods, '--wait=false');
-    await scene.stage.kubectl('delete', 'pod', ...pods, '--wait=false', ...now);
+    // In one command. Between two, a busy machine leaves the time to begin with a successor, which is given up when the pod goes.
+    const kinds = claim ? 'persistentvolumeclaim,pod' : 'pod';
+    await scene.stage.kubectl('delete', kinds, ...pods, '--wait=false', ...now);
     await cluster.until(`${pods.join(', ')} go`, () =>
       cluster
         .pods()
