@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { type Value, valuesIn } from '../../libs/engines/cassandra/session.ts';
-import { labels } from '../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../libs/kube/object.ts';
+import { killWorkers } from './kill-workers.ts';
 import { askerOf, cassandraLife } from './lives/cassandra.ts';
 import { storyteller } from './lives/life.ts';
 import { watchedLife } from './lives/living.ts';
@@ -9,7 +10,7 @@ import { conditionOf, openStage } from './stage.ts';
 
 /** The files of a snapshot are loaded into tables that are made anew. So all that a schema can have must be made as it was. */
 
-const seen = await openStage();
+const seen = await openStage({ killsServices: true });
 const { stage } = seen;
 
 /** One time to live or a list of them, in units of 10,000 seconds: some time passes between two looks. */
@@ -18,6 +19,8 @@ function livesIn(value: Value): unknown {
   if (value.length === 4) return Math.round(value.readInt32BE() / 10_000);
   return valuesIn(value.subarray(4), value.readInt32BE()).map(livesIn);
 }
+
+const phaseOf = (pod: KubeObject | undefined) => (pod?.['status'] as { phase?: string } | undefined)?.phase;
 
 describe('a backup of all kinds of data', () => {
   const [cluster, again] = [
@@ -91,12 +94,23 @@ describe('a backup of all kinds of data', () => {
     }
     return content;
   }
+  /** The pod is at work, and is not made again when all workers are killed. */
+  async function goesOnWithoutWorkers(pod: () => Promise<KubeObject | undefined>): Promise<void> {
+    const { uid } = ((await cluster.until('its pod is there', pod)) as KubeObject).metadata;
+    // On a real Kubernetes, other tests need the same workers meanwhile.
+    if (stage.bench.kubernetes === 'sandbox') await killWorkers();
+    await cluster.until('it has ended', async () => {
+      const present = await pod();
+      assert.equal(present?.metadata.uid ?? uid, uid);
+      return !present || ['Succeeded', 'Failed'].includes(phaseOf(present) ?? '');
+    });
+  }
   /** Its pod is lost at the latest moment, so the next one finds all that the first has made. */
   async function isLoadedTwice(): Promise<void> {
     const loader = async () => (await stage.list('pods', `${labels.engine}=load`))[0];
     await again.until('a pod brings the backup in', loader);
     await again.patch({ paused: true });
-    const phase = async () => ((await loader())?.['status'] as { phase?: string } | undefined)?.phase;
+    const phase = async () => phaseOf(await loader());
     await again.until('it has ended', async () => ['Succeeded', 'Failed'].includes((await phase()) ?? ''));
     const name = (await loader())?.metadata.name ?? '';
     assert.equal(await phase(), 'Succeeded', await stage.kubectl('logs', name));
@@ -104,11 +118,12 @@ describe('a backup of all kinds of data', () => {
     await again.patch({ paused: false });
     const said = () => conditionOf(again.resource(), 'Available')?.message ?? '';
     await again.until('it tells how far it is', () => /: [1-9]\d?% of [\d.]+ .iB are sent$/.test(said()));
+    await goesOnWithoutWorkers(loader);
   }
   const tell = storyteller();
 
   tell(
-    'a larger ring has the same values, as old as they were, with TLS and after a second attempt',
+    'a larger ring has the same values, as old as they were, with TLS, killed workers and a second attempt',
     async () => {
       await cluster.apply({
         members: 1,
@@ -125,6 +140,7 @@ describe('a backup of all kinds of data', () => {
       await nodetool('flush');
       await ask(...dropped);
       await backUp('kept');
+      await goesOnWithoutWorkers(async () => (await stage.list('pods', `${labels.engine}=backup`))[0]);
       await isComplete('backups');
       assert.doesNotMatch(await nodetool('listsnapshots'), /quorate-/);
       await own('Restore', 'kept', { backup: 'kept', cluster: { name: 'again', spec: { members: 2 } } });
