@@ -1,4 +1,4 @@
-/** Every database that Quorate runs, by the name of its folder here. A new one is added to this list, and nowhere else. */
+/** Every database that Quorate runs, by the name of its folder here. A new one runs as soon as it is in this list. */
 export const engineNames = [
   'etcd',
   'redis',

@@ -85,6 +85,8 @@ describe('documentation', () => {
     assert.deepEqual(rows.toSorted(), engineNames.toSorted());
     for (const name of engineNames) {
       const kind = engineOf(name)?.resource.kind;
+      const isOffered = name === engineNames[0] || RegExp(`\`(npm start -- )?${name}\``).test(readme);
+      assert.ok(isOffered, `the README says how to try ${name}`);
       assert.match(readFileSync(`docs/${name}.md`, 'utf8'), RegExp(`^kind: ${kind}$`, 'm'), name);
     }
   });
