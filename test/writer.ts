@@ -154,9 +154,10 @@ async function readAll(
   prefix: string,
 ): Promise<{ key: string; value: string }[]> {
   let failure: unknown = new Error('there is no endpoint to read from');
-  for (const deadlineMs = Date.now() + 60_000; Date.now() < deadlineMs; await sleep(100)) {
+  for (const beganMs = Date.now(); Date.now() < beganMs + 120_000; await sleep(100)) {
     for (const endpoint of endpoints) {
-      const client = connect(endpoint, { timeoutMs: 5000 });
+      // Ever more patient: late in a long life there is much to read, and a member that has just started is slow at it.
+      const client = connect(endpoint, { timeoutMs: Math.max(5000, Date.now() - beganMs) });
       try {
         return await client.range(prefix);
       } catch (error) {
