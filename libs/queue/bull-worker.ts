@@ -52,7 +52,7 @@ export class LockWatchingWorker extends Worker<TaskData, Outcome> {
       const [job, isDrained] = await Promise.all([super.moveToActive(token, name), this.#unmark()]);
       // To be handed no task tells BullMQ to wait for the next marker.
       if (isDrained) await this.nextJobFromJobData();
-      // A task would prove nothing: a full Redis lets a script write that has first removed something, here a delay.
+      // A task would prove nothing: a full Redis lets a script write that has first removed something.
       if (job === undefined) refused.end();
       return job;
     } catch (error) {
