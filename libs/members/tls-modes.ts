@@ -38,7 +38,10 @@ export function withTlsMode<Where extends World>(world: Where, present: number[]
 const outdatedMs = 2 * 60_000;
 
 /** Whether applications have had time to read how they are to connect by now. Until then members take them as before, too. */
-export function isKnown({ facts: { binding }, nowMs }: World): boolean {
+export function isKnown({ facts: { binding }, pods, claims, nowMs }: World): boolean {
+  // The Secret went with a deleted cluster, so nobody comes as before. To wait would let everybody in, without TLS or a password.
+  const isJustFound = claims.some(({ found }) => found && nowMs - Date.parse(found) < outdatedMs);
+  if (isJustFound && pods.length === 0) return true;
   if (!binding?.ok) return false;
   const { state, changedAtMs = 0 } = binding.value ?? {};
   return state !== 'outdated' && state !== 'missing' && nowMs - changedAtMs >= outdatedMs;

@@ -3,17 +3,26 @@ import { test } from 'node:test';
 import type { Engine } from '../../engine/contract.ts';
 import { simulatedNode } from '../../members/simulate/node.ts';
 import { storyWith } from '../../members/testing/story.ts';
-import { assertInTime } from '../../members/testing/turning.ts';
+import { assertInTime, assertReturnsWithTls } from '../../members/testing/turning.ts';
 import { cassandraBy } from './index.ts';
 import { cassandraLikeness } from './likeness.ts';
 import { cassandraSpec } from './resource.ts';
 
+async function storyOf(given: object) {
+  const likeness = cassandraLikeness(() => node.disks());
+  const node = simulatedNode('cassandra', likeness);
+  const story = storyWith(cassandraBy(likeness.connect) as Engine, node, cassandraSpec.parse(given));
+  await story.settle();
+  return { ...story, likeness };
+}
+
 for (const members of [1, 3])
   test(`${members} members refuse no client before applications can know how to connect`, async () => {
-    const likeness = cassandraLikeness(() => node.disks());
-    const node = simulatedNode('cassandra', likeness);
-    const story = storyWith(cassandraBy(likeness.connect) as Engine, node, cassandraSpec.parse({ members }));
-    await story.settle();
+    const { likeness, ...story } = await storyOf({ members });
     await assertInTime(story);
     assert.deepEqual(likeness.violations, []);
   });
+
+test('a deleted cluster returns with nothing but TLS', async () => {
+  await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
+});

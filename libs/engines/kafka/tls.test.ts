@@ -5,7 +5,7 @@ import { resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulate/node.ts';
 import { renewals } from '../../members/testing/renewal.ts';
 import { storyWith } from '../../members/testing/story.ts';
-import { assertInTime } from '../../members/testing/turning.ts';
+import { assertInTime, assertReturnsWithTls } from '../../members/testing/turning.ts';
 import { kafkaBy } from './index.ts';
 import { kafkaLikeness } from './likeness.ts';
 import { kafkaSpec } from './resource.ts';
@@ -66,3 +66,7 @@ for (const members of [1, 3])
     await assertInTime(story);
     assert.deepEqual(likeness.violations, []);
   });
+
+test('a deleted cluster returns with nothing but TLS', async () => {
+  await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
+});

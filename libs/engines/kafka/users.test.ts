@@ -77,6 +77,19 @@ test('a cluster turns to TLS and gets users at once, and members take everybody 
   assert.deepEqual(likeness.violations, []);
 });
 
+test('a deleted cluster with users returns, and no member ever takes everybody', async () => {
+  const { node, settle, undo, until } = storyOf({ tls: {}, users: [shop] });
+  await settle();
+  await undo();
+  await until('all is well again', ({ reason }) => {
+    for (const { command } of node.running()) {
+      assert.match(command[2] ?? '', /authorizer/);
+      assert.doesNotMatch(command[2] ?? '', /^super.users=.*ANONYMOUS/m);
+    }
+    return reason === 'Healthy';
+  });
+});
+
 for (const members of [1, 3])
   test(`${members} members that speak TLS get users and lose them, and take each client as it was last told to come`, async () => {
     const { node, likeness, edit, pass, settle, secret, nowMs } = storyOf({ members, tls: {} });

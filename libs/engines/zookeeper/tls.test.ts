@@ -5,7 +5,7 @@ import { simulatedNode } from '../../members/simulate/node.ts';
 import { assertIssuedByAnother } from '../../members/testing/issuer.ts';
 import { renewals } from '../../members/testing/renewal.ts';
 import { storyWith } from '../../members/testing/story.ts';
-import { assertInTime } from '../../members/testing/turning.ts';
+import { assertInTime, assertReturnsWithTls } from '../../members/testing/turning.ts';
 import { zookeeperBy } from './index.ts';
 import { zookeeperLikeness } from './likeness.ts';
 import { zookeeperSpec } from './resource.ts';
@@ -32,4 +32,8 @@ test('an issuer of cert-manager makes the certificate, until nobody speaks TLS',
   const { likeness, ...story } = await storyOf({ members: 3 });
   await assertIssuedByAnother(story);
   assert.deepEqual(likeness.violations(), []);
+});
+
+test('a deleted cluster returns with nothing but TLS', async () => {
+  await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
 });

@@ -5,6 +5,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { SimulatedNode } from '../simulate/node.ts';
 import { type MemberTls, parseMemberTls, tlsAnnotation } from '../tls.ts';
+import { collectGarbage } from './disturbances.ts';
 
 const [namespace, name] = ['default', 'example'];
 
@@ -14,10 +15,12 @@ export function storyWith(engine: Engine, node: SimulatedNode, spec: object) {
   const { signal } = new AbortController();
   const key = { engine: engine.name, namespace, name };
   const type = resourceTypeOf(engine.resource);
-  kube.put(type, {
-    ...{ apiVersion: `${type.group}/${type.version}`, kind: type.kind, spec },
-    metadata: { namespace, name, uid: 'uid-of-the-resource', annotations: {} },
-  });
+  const apply = (uid: string, its: unknown) =>
+    kube.put(type, {
+      ...{ apiVersion: `${type.group}/${type.version}`, kind: type.kind, spec: its },
+      metadata: { namespace, name, uid, annotations: {} },
+    });
+  apply('uid-of-the-resource', spec);
   let skippedMs = 0;
 
   const story = {
@@ -35,6 +38,15 @@ export function storyWith(engine: Engine, node: SimulatedNode, spec: object) {
     },
     edit(change: object): void {
       for (const resource of kube.kept(type)) Object.assign(resource['spec'] as object, change);
+    },
+    /** Somebody deletes the resource, and applies it again when its pods are gone. */
+    async undo(): Promise<void> {
+      const [resource] = kube.kept(type);
+      assert.ok(resource);
+      kube.remove(type, resource);
+      collectGarbage(kube, resource);
+      await story.until('its pods are gone', () => story.pods().length === 0);
+      apply(`${resource.metadata.uid}-again`, resource['spec']);
     },
     async pass(): Promise<Plan> {
       node.tick();

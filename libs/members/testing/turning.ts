@@ -23,3 +23,17 @@ export async function assertInTime(story: ReturnType<typeof storyWith>): Promise
     await story.settle();
   }
 }
+
+/** Deletes a cluster that takes nothing but TLS, and applies it again. No member may take anything else meanwhile. */
+export async function assertReturnsWithTls(story: ReturnType<typeof storyWith>): Promise<void> {
+  const { length: members } = story.pods();
+  await story.undo();
+  await story.until('all is well again', ({ reason }) => {
+    const modes = story.tls().map(modeOf);
+    assert.deepEqual(
+      modes.filter((mode) => mode !== onlyTls),
+      [],
+    );
+    return modes.length === members && reason === 'Healthy';
+  });
+}

@@ -1,10 +1,15 @@
 import assert from 'node:assert/strict';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
+import { parseMemberTls, tlsAnnotation } from '../../../libs/members/tls.ts';
+import { modeOf, onlyTls } from '../../../libs/members/tls-modes.ts';
 import { namesOf } from '../look.ts';
 import { conditionOf } from '../stage.ts';
 import { type Living, uidsOf } from './living.ts';
 
 const isKept = ({ metadata }: KubeObject) => metadata.labels?.[labels.keepUntil] !== undefined;
+
+const takesOnlyTls = ({ metadata }: KubeObject) =>
+  modeOf(parseMemberTls(metadata.annotations?.[tlsAnnotation])) === onlyTls;
 
 /** Somebody deletes the resource by mistake, and applies it again. */
 export async function isHadBack(living: Living): Promise<void> {
@@ -15,6 +20,9 @@ export async function isHadBack(living: Living): Promise<void> {
   const isGone = () => pods().length + seen.watched.services(name).length === 0;
   await until('nothing is left but claims that are kept', () => isGone() && claims().every(isKept));
   await apply(spec);
+  await until('its pods are back', () => pods().length === before.length);
+  if (before.every(takesOnlyTls))
+    assert.ok(pods().every(takesOnlyTls), 'no member takes a client without TLS');
   await rests(before.length);
   // Its authority went with it, if it had one.
   await readBinding();
