@@ -9,6 +9,7 @@ import { restoredFrom } from '../../members/testing/restored.ts';
 import { runsAsAsked } from '../../members/testing/stories.ts';
 import { engine } from './index.ts';
 import { type AppSpec, appSpec } from './resource.ts';
+import { claimsInTheWay } from './restore.ts';
 import { appRules } from './rules.ts';
 
 const stories: Stories<AppSpec> = {
@@ -71,7 +72,9 @@ const stories: Stories<AppSpec> = {
     return {
       ...{ engine: { ...engine, steps } as Engine, node, spec },
       violations: () => violations,
-      isAtGoal: runsAsAsked(appRules, node),
+      // One that may not begin has no members either, and so looks like one that is to have none.
+      isAtGoal: (wanted, { reason }) =>
+        reason !== claimsInTheWay.reason && runsAsAsked(appRules, node)(wanted),
     };
   },
 };

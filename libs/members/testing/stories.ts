@@ -23,7 +23,9 @@ export const runsAsAsked =
     const asked = rules.template(wanted);
     const { members, version, imageOf } = asked;
     const isLarge = (claim: KubeObject) => {
-      const { size, group = '' } = claimFact(rules, claim);
+      const { size, deleting, group = '' } = claimFact(rules, claim);
+      // It stays only as long as its pod, and is not made to grow.
+      if (deleting) return true;
       const least = claimSizeOf({ ...asked, ...asked.groups?.own[group] });
       return (amountOf(size ?? '') ?? 0) >= (amountOf(least ?? '') ?? 0);
     };
