@@ -99,18 +99,21 @@ test("that of an earlier cluster of this name is taken over, and somebody else's
   assert.equal(entriesOf(await secretOf(kube))['host'], 'old');
 });
 
-test('it is noted when applications were last told something else', async () => {
+test('it is noted when applications were last told to come another way', async () => {
   const kube = createMemoryKube();
   const changedAtMs = async () => (await readBinding(ofPrimary, contextOf(kube)))?.changedAtMs;
-  const applied = (nowMs: number, port = 1234) => {
+  const applied = (nowMs: number, change = {}) => {
     const args = argsOf(null);
-    return applyBinding(ofPrimary)({ ...args, address: { ...args.address, port }, nowMs }, contextOf(kube));
+    return applyBinding(ofPrimary)(
+      { ...args, address: { ...args.address, ...change }, nowMs },
+      contextOf(kube),
+    );
   };
   await applied(1000);
-  assert.equal(await changedAtMs(), 1000);
-  await applied(2000);
-  assert.equal(await changedAtMs(), 1000);
-  await applied(3000, 1);
+  await applied(2000, { options: 'other=true' });
+  assert.equal(await changedAtMs(), undefined);
+  await applied(3000, { port: 1 });
+  await applied(4000, { port: 1 });
   assert.equal(await changedAtMs(), 3000);
 });
 

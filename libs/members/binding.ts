@@ -4,7 +4,7 @@ import { resourceTypes } from '../kube/object.ts';
 import { ownedFact } from './facts/objects.ts';
 import { type ClusterName, roleServiceName } from './names.ts';
 import { ownerOf } from './objects/owned.ts';
-import { dataOf } from './password.ts';
+import { dataOf, entriesOf } from './password.ts';
 import type { Rules, Template } from './rules.ts';
 
 /**
@@ -17,7 +17,9 @@ export const bindingSecretName = (cluster: string): string => `${cluster}-app`;
 export interface BindingFact {
   /** `outdated`: something of it has changed. `foreign`: it is not of this cluster, and is left alone. */
   state: 'missing' | 'outdated' | 'current' | 'foreign';
-  /** When applications were last told something else, in milliseconds since 1970, where members wait until they know that. */
+  /** It tells applications to come with TLS. */
+  hasTls?: true;
+  /** When it last turned them to TLS or from it, or to another port, in milliseconds since 1970. Members wait until they know that. */
   changedAtMs?: number;
 }
 
@@ -101,6 +103,7 @@ export async function readBinding(
   const changedAtMs = Date.parse(secret.metadata.annotations?.[changedAtAnnotation] ?? '');
   return {
     state: isCurrent && labelled && ownerUid === resource.metadata.uid ? 'current' : 'outdated',
+    ...('ca.crt' in entriesOf(secret) && { hasTls: true }),
     ...(Number.isFinite(changedAtMs) && { changedAtMs }),
   };
 }

@@ -38,13 +38,13 @@ export function withTlsMode<Where extends World>(world: Where, present: number[]
 const outdatedMs = 2 * 60_000;
 
 /** Whether applications have had time to read how they are to connect by now. Until then members take them as before, too. */
-export function isKnown({ facts: { binding }, pods, claims, nowMs }: World): boolean {
-  // The Secret went with a deleted cluster, so nobody comes as before. To wait would let everybody in, without TLS or a password.
-  const isJustFound = claims.some(({ found }) => found && nowMs - Date.parse(found) < outdatedMs);
-  if (isJustFound && pods.length === 0) return true;
+export function isKnown({ facts: { binding }, spec, pods, nowMs }: World): boolean {
   if (!binding?.ok) return false;
-  const { state, changedAtMs = 0 } = binding.value ?? {};
-  return state !== 'outdated' && state !== 'missing' && nowMs - changedAtMs >= outdatedMs;
+  const { state, hasTls = false, changedAtMs = 0 } = binding.value ?? {};
+  if (nowMs - changedAtMs < outdatedMs) return false;
+  if (pods.length > 0) return state !== 'outdated' && state !== 'missing';
+  // It is not mended while all members are away, so what it says counts. To wait for nothing would let in clients without TLS.
+  return state === 'missing' || state === 'foreign' || hasTls === (spec.tls !== undefined);
 }
 
 /**
@@ -58,6 +58,6 @@ export function modeInTime(world: World, next: number): number {
   if (!isChoosy || !notes?.formed || present.includes(next) || isKnown(world)) return next;
   if (next === onlyTls) return onlyTls - 1;
   // Most clusters never spoke TLS. Of one whose members are away, the Secret for applications tells.
-  const hasSpoken = facts.binding?.ok && facts.binding.value?.changedAtMs !== undefined;
-  return present.length > 0 || hasSpoken ? 1 : 0;
+  const { hasTls, changedAtMs } = (facts.binding?.ok && facts.binding.value) || {};
+  return present.length > 0 || hasTls || changedAtMs !== undefined ? 1 : 0;
 }

@@ -23,6 +23,6 @@ for (const members of [1, 3])
     assert.deepEqual(likeness.violations, []);
   });
 
-test('a deleted cluster returns with nothing but TLS', async () => {
+test('members that were all away return with nothing but TLS', async () => {
   await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
 });

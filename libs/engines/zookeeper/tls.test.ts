@@ -34,6 +34,6 @@ test('an issuer of cert-manager makes the certificate, until nobody speaks TLS',
   assert.deepEqual(likeness.violations(), []);
 });
 
-test('a deleted cluster returns with nothing but TLS', async () => {
+test('members that were all away return with nothing but TLS', async () => {
   await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
 });

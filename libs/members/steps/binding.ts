@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
 import { type KubeObject, type ObjectMeta, resourceTypes } from '../../kube/object.ts';
 import { type Address, bindingEntries, changedAtAnnotation } from '../binding.ts';
@@ -16,9 +15,13 @@ export interface ApplyBinding {
   passwordVersion: string | null;
   /** Where the authority of members is, where clients come with TLS. */
   authority: CertificateFiles | null;
-  /** Noted if its data changes, where members wait until applications know that. */
+  /** Noted if applications are to come another way. Members wait until they know that. */
   nowMs?: number;
 }
+
+/** Another password or authority is no other way: members take no more clients than before for it. */
+const wayOf = (entries: Record<string, string | undefined>): string =>
+  `${entries['port']} ${'ca.crt' in entries}`;
 
 /** Makes or mends the Secret for applications. That of an earlier cluster of this name becomes this one's. */
 export const applyBinding =
@@ -34,17 +37,11 @@ export const applyBinding =
     const authority = files ? entriesOf(await read(files.secret))[files.authority] : undefined;
     if (files && authority === undefined)
       return { outcome: 'moved', detail: `secret ${files.secret} has no authority` };
-    const data = dataOf(bindingEntries(address, { password, authority }));
+    const entries = bindingEntries(address, { password, authority });
+    const data = dataOf(entries);
     const present = await read(metadata.name);
-    const isChanged = nowMs !== undefined && !isDeepStrictEqual(present?.['data'], data);
-    const noted = isChanged && { annotations: { [changedAtAnnotation]: new Date(nowMs).toISOString() } };
     if (!present) {
-      const object: KubeObject = {
-        apiVersion: 'v1',
-        kind: 'Secret',
-        metadata: { ...metadata, ...noted },
-        data,
-      };
+      const object: KubeObject = { apiVersion: 'v1', kind: 'Secret', metadata, data };
       return createObject(
         { type: 'secret', object: { ...object, type: `servicebinding.io/${address.type}` } },
         context,
@@ -55,6 +52,8 @@ export const applyBinding =
     const { uid = '' } = present.metadata;
     const before = Object.keys((present['data'] ?? {}) as object).map((entry) => [entry, null]);
     const { labels, ownerReferences } = metadata;
+    const isChanged = nowMs !== undefined && wayOf(entriesOf(present)) !== wayOf(entries);
+    const noted = isChanged && { annotations: { [changedAtAnnotation]: new Date(nowMs).toISOString() } };
     const patch = {
       metadata: { uid, labels, ownerReferences, ...noted },
       data: { ...Object.fromEntries(before), ...data },

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { resourceTypes } from '../../kube/object.ts';
 import { entriesOf } from '../password.ts';
 import { modeOf, onlyTls } from '../tls-modes.ts';
 import type { storyWith } from './story.ts';
@@ -24,16 +25,23 @@ export async function assertInTime(story: ReturnType<typeof storyWith>): Promise
   }
 }
 
-/** Deletes a cluster that takes nothing but TLS, and applies it again. No member may take anything else meanwhile. */
+/**
+ * A cluster that takes nothing but TLS loses all pods while its Secret is still new. Then it is deleted and applied again. No member may
+ * take anything else meanwhile.
+ */
 export async function assertReturnsWithTls(story: ReturnType<typeof storyWith>): Promise<void> {
   const { length: members } = story.pods();
+  const returns = () =>
+    story.until('all is well again', ({ reason }) => {
+      const modes = story.tls().map(modeOf);
+      assert.deepEqual(
+        modes.filter((mode) => mode !== onlyTls),
+        [],
+      );
+      return modes.length === members && reason === 'Healthy';
+    });
+  for (const pod of story.pods()) story.node.kube.remove(resourceTypes.pod, pod);
+  await returns();
   await story.undo();
-  await story.until('all is well again', ({ reason }) => {
-    const modes = story.tls().map(modeOf);
-    assert.deepEqual(
-      modes.filter((mode) => mode !== onlyTls),
-      [],
-    );
-    return modes.length === members && reason === 'Healthy';
-  });
+  await returns();
 }
