@@ -33,6 +33,13 @@ test('a pod is made again for the spec of now, followers first, while all others
   assert.deepEqual(stepsOf(last), ['moveLeader example-2']);
 });
 
+test('a member whose pod is being deleted may still answer, and no other one goes meanwhile', () => {
+  const going = [...older(1), madeFor(2, undefined, { podFact: { deleting: true } }), ...older(3)];
+  assert.deepEqual(stepsOf(planWith(going, labels)), []);
+  const removed = stepsOf(planWith(going, {}, true, 2));
+  assert.ok(!removed.includes('removeMember example-3'), removed.join());
+});
+
 test('another repository restarts a member in its pod, and the next one waits until that has happened', () => {
   const spec = { repository: 'mirror.example/etcd' };
   assert.deepEqual(stepsOf(planFor({ members: well(1, 2, 3), spec })), ['setImage example-2']);

@@ -131,7 +131,8 @@ function assemble(
       pod,
       claim: claims.find((claim) => claim.name === name),
       answering,
-      healthy: answering && !changing && (member.isLearner || fact.quorum.ok),
+      // One whose pod is being deleted answers until the kubelet has heard of that.
+      healthy: answering && !changing && !pod?.deleting && (member.isLearner || fact.quorum.ok),
       changing,
       runs,
       assigned: pod?.version || runs,

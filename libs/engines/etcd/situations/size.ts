@@ -63,7 +63,8 @@ const unhealthy: SizeSituation = {
     const silent = membership.voters.filter((voter) => !voter.healthy);
     if (silent.length === 0 && membership.voters.length >= spec.size) return undefined;
     const who = silent.map(
-      (member) => `${member.name}${member.pod ? '' : ' (its pod is being deleted)'}${troubleOf(member)}`,
+      (member) =>
+        `${member.name}${member.pod?.deleting === false ? '' : ' (its pod is being deleted)'}${troubleOf(member)}`,
     );
     return {
       message: `${health(membership)}; not answering: ${who.join(', ')}`,
