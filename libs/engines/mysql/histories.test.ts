@@ -47,9 +47,19 @@ const stories: Stories<MysqlSpec> = {
         metadata: { namespace: key.namespace, name: `settings-${number}` },
       });
     const isRunning = runsAsAsked(mysqlRules, node);
+    const engine = mysqlBy(likeness.connect) as Engine;
+    const broken: string[] = [];
+    const plan: Engine['plan'] = (...given) => {
+      const planned = engine.plan(...given);
+      for (const { step, subject = '' } of planned.steps)
+        if (step === 'joinGroup' && node.ending().includes(subject))
+          broken.push(`${subject} joins the group, and is about to end`);
+      return planned;
+    };
     return {
-      ...{ engine: mysqlBy(likeness.connect) as Engine, node, spec },
+      ...{ engine: { ...engine, plan }, node, spec },
       violations: () => [
+        ...broken,
         ...likeness.violations(),
         ...(found().length > 1 ? [`clients find ${found().length} primaries`] : []),
       ],

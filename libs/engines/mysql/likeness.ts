@@ -211,9 +211,9 @@ export function mysqlLikeness({
       setVariables: async (values) =>
         at().then(() => Object.keys(values).filter((name) => readOnly.test(name))),
       async lacks(transactions) {
-        const { data } = await at();
+        const { data, received } = await at();
         const [, ...numbers] = transactions.split(':');
-        return setOf(numbers.map(Number).filter((number) => !data.writes.includes(number)));
+        return setOf(numbers.map(Number).filter((number) => ![...data.writes, ...received].includes(number)));
       },
       async takePassword() {
         await at();
