@@ -191,7 +191,7 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
     const node = simulatedNode('etcd', likeness);
     for (const secret of givenSecrets) node.kube.put(resourceTypes.secret, structuredClone(secret));
     for (const repository of repositories) node.weather.missingImages.add(`${repository}:v${missing}`);
-    const truth: Truth = { node, likeness, isOutdated: false };
+    const truth: Truth = { node, likeness, isOutdated: false, ending: [] };
     const broken: string[] = [];
     const earlierNotes: string[] = [];
     const engine = etcdBy(refusing(likeness.connect)) as Engine;
@@ -218,6 +218,7 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
       const planned = engine.plan(...given);
       broken.push(...namedInWordsAlone(planned));
       truth.isOutdated = false;
+      truth.ending = node.ending();
       const notes = node.kube.kept(etcdResourceType)[0]?.metadata.annotations?.[notesAnnotation];
       if (notes !== undefined && notes !== earlierNotes.at(-1)) earlierNotes.push(notes);
       return planned;

@@ -60,7 +60,7 @@ export interface SimulatedNode {
   tick(): void;
   /** The processes that run, frozen ones included. */
   running(): Process[];
-  /** The members that still run what they are not to run any more: each ends at any moment. */
+  /** The members that still run, though their pod is deleted or has another image: each ends at any moment. */
   ending(): string[];
   /** What the volumes keep that are there to stay, by the names of their members. */
   disks(): Map<string, Disk>;
@@ -261,7 +261,7 @@ export function simulatedNode(
       pods()
         .filter((pod) => {
           const process = processes.get(uidOf(pod));
-          return process !== undefined && process.image !== memberOf(pod)?.image;
+          return process !== undefined && (isGoing(pod) || process.image !== memberOf(pod)?.image);
         })
         .map(({ metadata }) => metadata.name),
     disks() {

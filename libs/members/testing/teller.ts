@@ -197,11 +197,13 @@ export class Teller<Spec, Told extends Story<Spec>> {
     const mortal = dyingAfter(writes, kube);
     const disruptive = plan.steps.filter((step) => step.disruptive);
     if (disruptive.length > 1) this.fail(`${disruptive.length} disruptive steps in one plan`);
+    // Of a pod that is deleted after the plan was made, the plan could not know.
+    const ending = node.ending();
     await meanwhile?.();
     for (const { step, subject, why, args } of plan.steps.slice(0, steps)) {
       const action = engine.steps[step];
       assert.ok(action, `there is no step ${step}`);
-      const others = node.ending().filter((name) => name !== subject);
+      const others = ending.filter((name) => name !== subject);
       const takesAway = disruptive.length > 0 && ['setImage', 'resizePod', 'deletePod'].includes(step);
       // Who is found not to be ready does not hold up its own correction.
       const isServing = kube
@@ -233,6 +235,8 @@ export class Teller<Spec, Told extends Story<Spec>> {
     for (let count = 0, blocked = 0; count < passesToGoal; count++) {
       node.tick();
       const plan = await this.pass();
+      // What a pass does wakes the next one, which may look before the kubelet has.
+      if (plan.steps.some(({ disruptive }) => disruptive)) await this.pass();
       this.assertNone(violations());
       if (plan.steps.length === 0 && isAtGoal(this.spec, plan)) return this.assertBound();
       blocked = plan.blocked && plan.steps.length === 0 ? blocked + 1 : 0;

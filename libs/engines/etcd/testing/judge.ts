@@ -18,6 +18,8 @@ export interface Truth {
   likeness: EtcdLikeness;
   /** Others have changed the members since the plan was made: of that it could not know. */
   isOutdated: boolean;
+  /** Who was about to end when the plan was made. */
+  ending: string[];
 }
 
 export const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(peerUrls);
@@ -46,11 +48,10 @@ export const judged =
     return result;
   };
 
-function lookAt({ node, likeness, isOutdated }: Truth) {
+function lookAt({ node, likeness, isOutdated, ending }: Truth) {
   const members = likeness.members();
   const voters = members?.filter(({ isLearner }) => !isLearner).map(nameOf) ?? [];
   const live = likeness.live();
-  const ending = node.ending();
   const present = voters.filter((name) => live.includes(name));
   const running = node.running().map(({ name }) => name);
   const [budget] = node.kube.kept(resourceTypes.budget);
