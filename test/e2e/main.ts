@@ -44,11 +44,11 @@ async function timed<Result>(part: string, work: () => Promise<Result>): Promise
 const filesAtOnce = { sandbox: 3, real: 2 };
 
 /**
- * These run when all others have ended, one by one: they take away a node, or put another Quorate in place; and the lives
- * or the interrupted restores are as many clusters side by side as two cores can carry.
+ * These run when all others have ended, one by one: they take away a node, or put another Quorate in place; and the lives,
+ * the interrupted restores and a ring of five are each as much as two cores can carry.
  */
 const alone: Record<'sandbox' | 'real', string[]> = {
-  sandbox: [],
+  sandbox: ['cassandra'],
   real: ['life', 'interrupted', 'installed', 'node', 'operator-upgrade'],
 };
 

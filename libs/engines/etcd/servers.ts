@@ -5,6 +5,7 @@ export const servers: Servers = {
   image: 'etcd',
   packages: ['etcd-server', 'etcd-client'],
   releases: { '3.4.23': 'bookworm', '3.5.16': 'trixie' },
-  versionCommand: ['etcd', '--version'],
+  // A machine may have the server alone, and the example needs its client.
+  versionCommand: ['sh', '-c', 'command -v etcdctl >/dev/null && etcd --version'],
   scripts: ['etcd', 'etcdctl'].map((name) => join(import.meta.dirname, 'sandbox', name)),
 };
