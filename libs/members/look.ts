@@ -17,12 +17,14 @@ export interface Looking<Said> {
  * asked, and those matter only where a pod is not ready.
  */
 export const lookAt = <Said>({ port, ask, isWell }: Looking<Said>): Look<Facts<Said>> => ({
-  answers({ pods, claims, services, budgets, password, binding, certificates, members }) {
+  answers({ pods, claims, services, budgets, password, binding, certificates, loaders, members }) {
     // What could not be read may have changed by then, and its event has had its pass.
     if (![claims, services, budgets, password, binding, certificates].every((read) => read?.ok !== false))
       return undefined;
     // No event tells when a Secret comes.
     if (certificates?.ok && Object.values(certificates.value.found).includes(null)) return undefined;
+    // Nor does one tell how far a pod is that brings a backup in.
+    if (loaders && (!loaders.ok || loaders.value.length > 0)) return undefined;
     if (!pods.ok || pods.value.length === 0) return undefined;
     const answers = pods.value.flatMap(({ name, ip, ready, deleting }) => {
       const answer = members[name];

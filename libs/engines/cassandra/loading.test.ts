@@ -50,6 +50,20 @@ test('all members join before the backup is brought in, and clients come only af
   assert.deepEqual([isOpen(), loader()], [true, undefined]);
 });
 
+test('no look takes the place of a pass meanwhile: it would not ask how far the backup is', async () => {
+  const { engine, kube, finish, settle } = await begin();
+  const { signal } = new AbortController();
+  const key = { engine: engine.name, namespace: 'default', name: 'example' };
+  async function isAtRest(): Promise<boolean> {
+    const resource = await kube.get(resourceTypeOf(cassandraResource), key.namespace, key.name);
+    return engine.look?.answers(await engine.observe({ key, kube, resource, signal })) !== undefined;
+  }
+  assert.equal(await isAtRest(), false);
+  finish();
+  await settle();
+  assert.equal(await isAtRest(), true);
+});
+
 test('it is brought in again if a member loses its volume before clients may come', async () => {
   const { kube, pods, finish, loads, loader } = await begin();
   const before = loader()?.metadata.name;
