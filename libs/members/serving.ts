@@ -1,5 +1,5 @@
 import type { Margin } from '../engine/contract.ts';
-import { type Facts, isBeforeChange, type PodFact } from './facts/facts.ts';
+import { type Facts, isEnding, type PodFact } from './facts/facts.ts';
 import type { Notes } from './notes.ts';
 import type { Rules } from './rules.ts';
 
@@ -8,9 +8,7 @@ import type { Rules } from './rules.ts';
 /** Kubernetes finds the member ready, as what it is to be, and what it says itself does not speak against it. */
 export function servesIn({ rules, facts }: { rules: Rules; facts: Facts }, pod: PodFact): boolean {
   const said = facts.members[pod.name];
-  return (
-    pod.ready && !pod.deleting && !isBeforeChange(pod) && said !== undefined && (rules.serves?.(said) ?? true)
-  );
+  return pod.ready && !isEnding(pod) && said !== undefined && (rules.serves?.(said) ?? true);
 }
 
 /** How many of so many members must serve for the database to. */

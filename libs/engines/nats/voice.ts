@@ -1,5 +1,5 @@
 import type { Answer } from '../../engine/contract.ts';
-import { isBeforeChange, type PodFact } from '../../members/facts/facts.ts';
+import { isEnding, type PodFact } from '../../members/facts/facts.ts';
 import { deletePod } from '../../members/steps/plan.ts';
 import { type Situation, type World, wantedNames } from '../../members/world.ts';
 import type { NatsSpec } from './resource.ts';
@@ -49,8 +49,8 @@ export const voiceless: Situation<World<NatsSpec, Answer<Said>>> = {
     const [name] = voicelessIn(facts.members, nowMs);
     const pod = pods.find((each) => each.name === name);
     // Who is away comes back first, and may be all that is missing.
-    const isEnding = (each: PodFact) => each.ready && (each.deleting || isBeforeChange(each));
-    if (!pod || pods.some(isEnding) || pods.length < wantedNames(world).length) return undefined;
+    const isAboutToGo = (each: PodFact) => each.ready && isEnding(each);
+    if (!pod || pods.some(isAboutToGo) || pods.length < wantedNames(world).length) return undefined;
     const isLed = Object.values(facts.members).some((said) => said.ok && said.value.isLed);
     const evidence = isLed ? 'the leader does not hear it' : 'nobody is elected, so it may not be heard';
     const why = `${pod.name}: ${evidence}; only another start helps`;

@@ -251,6 +251,9 @@ export const isBeforeChange = ({
 }: Pick<PodFact, 'changedFrom' | 'containerId'>): boolean =>
   changedFrom !== null && changedFrom === containerId;
 
+/** Its member may still answer, but ends at any moment: no plan may count on it. */
+export const isEnding = (pod: PodFact): boolean => pod.deleting || isBeforeChange(pod);
+
 /** A claim that still keeps its data, and will. */
 export const isKept = (claim: ClaimFact | undefined): boolean =>
   claim !== undefined && !claim.deleting && claim.phase !== 'Lost';

@@ -1,4 +1,4 @@
-import { isBeforeChange } from '../facts/facts.ts';
+import { isEnding } from '../facts/facts.ts';
 import { hasBegun } from '../notes.ts';
 import { servesIn } from '../serving.ts';
 import { certificateIn, certificateSteps, outdatedUntilMs, unissuedCause } from '../tls.ts';
@@ -65,7 +65,7 @@ export const certificateOverdue = <Where extends World>(restarting: Situation<Wh
   reason: 'CertificateOverdue',
   decide(world) {
     const { pods, nowMs } = world;
-    if (pods.some((pod) => pod.ready && (pod.deleting || isBeforeChange(pod)))) return undefined;
+    if (pods.some((pod) => pod.ready && isEnding(pod))) return undefined;
     const endingBy = (ms: number) =>
       pods.filter((pod) => (outdatedUntilMs(world, pod) ?? Number.POSITIVE_INFINITY) <= ms);
     const ended = endingBy(nowMs).filter((pod) => !servesIn(world, pod));

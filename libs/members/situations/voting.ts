@@ -1,4 +1,4 @@
-import { isBeforeChange } from '../facts/facts.ts';
+import { isEnding } from '../facts/facts.ts';
 import { type Notes, seedNumbers } from '../notes.ts';
 import { servesIn } from '../serving.ts';
 import { mendServices } from '../standing.ts';
@@ -64,7 +64,7 @@ export const correctingDown: Situation = {
   reason: correcting.reason,
   decide(world) {
     const { pods } = world;
-    if (pods.some((pod) => pod.ready && (pod.deleting || isBeforeChange(pod)))) return undefined;
+    if (pods.some((pod) => pod.ready && isEnding(pod))) return undefined;
     return correcting.decide({ ...world, pods: pods.filter(({ ready }) => !ready) });
   },
 };

@@ -1,4 +1,4 @@
-import { isBeforeChange } from '../../../members/facts/facts.ts';
+import { isEnding } from '../../../members/facts/facts.ts';
 import { memberName } from '../../../members/names.ts';
 import { seedNumbers } from '../../../members/notes.ts';
 import { notBegunWith } from '../../../members/situations/birth.ts';
@@ -87,7 +87,7 @@ export const joining: Situation<World> = {
     const able = living
       .filter(({ said }) => said.state === 'offline')
       // A process that is about to end would be missed by the group, which may need it for its majority.
-      .filter(({ pod }) => !pod.deleting && !isBeforeChange(pod))
+      .filter(({ pod }) => !isEnding(pod))
       .filter(({ said }) => said.has !== '' || !isSurplus)
       // While the group still waits for the process that it was before, nobody knows whether it keeps its majority.
       .filter(({ name }) => !primary.said.group.some((peer) => peer.name === name))

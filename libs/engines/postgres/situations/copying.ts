@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isBeforeChange } from '../../../members/facts/facts.ts';
+import { isEnding } from '../../../members/facts/facts.ts';
 import { renew } from '../../../members/renewal.ts';
 import type { Situation } from '../../../members/world.ts';
 import { copying, isLeading, isLiving, namesOf, type World } from '../group.ts';
@@ -14,7 +14,7 @@ export const deposed: Situation<World> = {
   reason: 'PrimaryDeposed',
   decide(world) {
     const { primary, replicas } = world;
-    const server = replicas.filter(isLeading).find(({ pod }) => !pod.deleting && !isBeforeChange(pod));
+    const server = replicas.filter(isLeading).find(({ pod }) => !isEnding(pod));
     if (!server || !isLeading(primary)) return undefined;
     const why = `${server.name}: led before, and gets the data of ${primary.name}`;
     const renewal = renewalIn(world, server);

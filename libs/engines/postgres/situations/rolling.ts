@@ -1,5 +1,5 @@
 import type { Blocked } from '../../../engine/blocked.ts';
-import { isBeforeChange } from '../../../members/facts/facts.ts';
+import { isEnding } from '../../../members/facts/facts.ts';
 import { lossBy, type Renewal, renew, renewalOf } from '../../../members/renewal.ts';
 import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
 import type { Decided, Situation } from '../../../members/world.ts';
@@ -68,7 +68,7 @@ export const leaving: Situation<World> = {
     )[0];
     if (!server || servers.length <= template.members || !isLeading(primary)) return undefined;
     // One at a time.
-    if (pods.some((pod) => pod !== server.pod && (pod.deleting || isBeforeChange(pod)))) return undefined;
+    if (pods.some((pod) => pod !== server.pod && isEnding(pod))) return undefined;
     const why = `${server.name}: ${servers.length} members, ${template.members} wanted`;
     const { pod, claim } = server;
     return {

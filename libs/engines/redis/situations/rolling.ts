@@ -1,5 +1,5 @@
 import type { Blocked } from '../../../engine/blocked.ts';
-import { isBeforeChange, isFinished, isKept, type PodFact } from '../../../members/facts/facts.ts';
+import { isEnding, isFinished, isKept, type PodFact } from '../../../members/facts/facts.ts';
 import { lossBy, type Renewal, renew, renewalOf } from '../../../members/renewal.ts';
 import { configTaken, hasEnded } from '../../../members/situations/config.ts';
 import { deleteUnused, recordNotes, setImage } from '../../../members/steps/plan.ts';
@@ -20,9 +20,7 @@ export const unready: RedisSituation = {
       ...ring.nodes
         .filter((node) => !node.said || (node.of !== null && !node.said.isLinked))
         .map(({ name }) => name),
-      ...pods
-        .filter((pod) => !pod.ready || pod.deleting || isBeforeChange(pod) || !isKnown(pod))
-        .map(({ name }) => name),
+      ...pods.filter((pod) => !pod.ready || isEnding(pod) || !isKnown(pod)).map(({ name }) => name),
     ];
     if (names.length === 0 && ring.isWhole) return undefined;
     const who = [...new Set(names)].sort();
@@ -102,7 +100,7 @@ export const stranded: RedisSituation = {
   reason: 'ReplicaStranded',
   decide(world) {
     const { ring, pods } = world;
-    if (!ring.isWhole || pods.some((pod) => pod.deleting || isBeforeChange(pod))) return undefined;
+    if (!ring.isWhole || pods.some(isEnding)) return undefined;
     const isStranded = ({ said, of }: Node) => said !== undefined && of !== null && !said.isLinked;
     const node = ring.nodes.find((each) => isStranded(each) && renewalIn(world, each));
     const renewal = node && renewalIn(world, node);

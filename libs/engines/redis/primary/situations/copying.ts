@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isBeforeChange } from '../../../../members/facts/facts.ts';
+import { isEnding } from '../../../../members/facts/facts.ts';
 import { deleteClaim, deletePod } from '../../../../members/steps/plan.ts';
 import type { Situation } from '../../../../members/world.ts';
 import { spared } from '../../plan-steps.ts';
@@ -87,7 +87,7 @@ export const leaving: Situation<World> = {
     const node = leastNeeded(replicas);
     if (!node || ring.nodes.length <= wantedNodes(spec)) return undefined;
     // One at a time.
-    if (pods.some((pod) => pod !== node.pod && (pod.deleting || isBeforeChange(pod)))) return undefined;
+    if (pods.some((pod) => pod !== node.pod && isEnding(pod))) return undefined;
     const why = `${node.name}: not wanted any more, ${ring.nodes.length} servers and ${wantedNodes(spec)} wanted`;
     const { pod, claim } = node;
     return {
