@@ -211,6 +211,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
         .some((pod) => pod.metadata.name === subject && isReady(pod));
       if (takesAway && isServing && others.length > 0)
         this.fail(`${subject} is taken away while ${others.join(', ')} ends`);
+      const before = node.ending();
       const done = action(args, { key: ownKey, kube: mortal, signal });
       // What has happened meanwhile may fail a step, and that ends the pass.
       const { outcome, detail = '' } = await done.catch((error: unknown) => {
@@ -218,6 +219,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
           this.fail(`${step} ${subject ?? ''} has failed: ${messageOf(error)}`);
         return { outcome: 'moved', detail: messageOf(error) };
       });
+      ending.push(...node.ending().filter((name) => !before.includes(name)));
       this.trace.push(`  ${step} ${outcome}: ${why} ${detail}`);
       const { uid } = (args ?? {}) as { uid?: string };
       if (step === 'setImage' && outcome === 'done') this.noteImage(`${subject} (${uid}) gets ${detail}`);

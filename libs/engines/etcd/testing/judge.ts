@@ -18,7 +18,7 @@ export interface Truth {
   likeness: EtcdLikeness;
   /** Others have changed the members since the plan was made: of that it could not know. */
   isOutdated: boolean;
-  /** Who was about to end when the plan was made. */
+  /** Who was about to end when the plan was made, or is by one of its steps. */
   ending: string[];
 }
 
@@ -41,7 +41,9 @@ export const judged =
     if (!resource || (pod && controllerOf(pod)?.uid !== resource.metadata.uid)) return action(args, context);
     const before = lookAt(truth);
     const spent = lastNumberGiven(truth.node);
+    const ending = truth.node.ending();
     const result = await action(args, context);
+    truth.ending.push(...truth.node.ending().filter((name) => !ending.includes(name)));
     if (result.outcome !== 'done') return result;
     const done: Done = { ...{ step, args, before, spent }, after: lookAt(truth) };
     broken.push(...rules.flatMap((rule) => rule(done) ?? []));
