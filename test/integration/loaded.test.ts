@@ -21,6 +21,7 @@ test('a process loads nothing large that it may never need', async () => {
     ...[
       'mongodb/',
       'mysql2/',
+      'pg/',
       '@grpc/',
       '@platformatic/kafka/',
       '@peculiar/',

@@ -1,6 +1,6 @@
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
-import { escapeIdentifier, escapeLiteral } from 'pg';
 import type { AccessKeeper } from '../../members/steps/access.ts';
+import { escapeIdentifier, escapeLiteral } from './driver.ts';
 
 /** Users and databases of PostgreSQL. */
 

@@ -1,7 +1,7 @@
-import { Client } from 'pg';
 import { messageOf } from '../../errors/catalogue.ts';
 import type { MemberOptions, TrustedName } from '../../members/credentials.ts';
 import { clientPort } from './begin.ts';
+import { driver } from './driver.ts';
 import { postgresError } from './errors.ts';
 
 /** As the driver wants it. */
@@ -22,7 +22,7 @@ export const askPostgres =
   (host: string, { timeoutMs, signal, password, tls }: MemberOptions): Ask =>
   async <Row extends object>(text: string, database = 'postgres'): Promise<Row[]> => {
     signal.throwIfAborted();
-    const client = new Client({
+    const client = new (driver().Client)({
       ...{ host, port: clientPort, user: 'postgres', database, application_name: 'quorate' },
       ...{ connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs, password },
       ...{ ...tlsOptions(tls), options: ownSettings },

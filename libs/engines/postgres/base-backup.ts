@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';
-import { Client, type Connection, type Submittable } from 'pg';
+import type { ClientConfig, Connection, Submittable } from 'pg';
 import type { Access } from '../../engine/copying.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import { tlsOptions } from './ask.ts';
 import { clientPort } from './begin.ts';
+import { driver } from './driver.ts';
 import { postgresError } from './errors.ts';
 
 /** How long a server may take to let somebody in, in milliseconds. */
@@ -24,11 +25,11 @@ const messageTypes = { archive: 'n'.charCodeAt(0), data: 'd'.charCodeAt(0) };
  * The stream fails where it is not whole.
  */
 export function baseBackupOf(host: string, { password, tls, signal }: Access): Readable {
-  const client = new Client({
+  const client = new (driver().Client)({
     ...{ host, port: clientPort, user: 'postgres', password, connectionTimeoutMillis: connectTimeoutMs },
     ...{ application_name: 'quorate-backup', replication: 'true' },
     ...tlsOptions(tls && { authority: tls.authority, name: host }),
-  } as ConstructorParameters<typeof Client>[0]);
+  } as ClientConfig);
   const stream = new Readable({ highWaterMark: mostWaitingBytes, read: () => source?.resume() });
   let source: Connection['stream'] | undefined;
   const end = () => void client.end().catch(() => undefined);

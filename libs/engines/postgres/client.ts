@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { escapeLiteral } from 'pg';
 import type { MemberOptions } from '../../members/credentials.ts';
 import type { Connection } from '../../members/engine.ts';
 import type { AccessKeeper } from '../../members/steps/access.ts';
@@ -18,6 +17,7 @@ import {
   passwordFile,
   settingsFile,
 } from './begin.ts';
+import { escapeLiteral } from './driver.ts';
 import { isPostgresError, postgresError } from './errors.ts';
 import { factOf, isLogFile, isSettled, positionOf, question, type Said, timeline } from './question.ts';
 import {

@@ -1,10 +1,11 @@
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Client, type Connection, type QueryConfig, type Submittable } from 'pg';
+import type { Client, Connection, QueryConfig, Submittable } from 'pg';
 import type { Access, LogBlock, LogPlace, WrittenLog } from '../../engine/copying.ts';
 import { messageOf, QuorateError } from '../../errors/catalogue.ts';
 import { tlsOptions } from './ask.ts';
 import { clientPort } from './begin.ts';
+import { driver } from './driver.ts';
 import { postgresError } from './errors.ts';
 import {
   digits,
@@ -78,7 +79,7 @@ export const log: WrittenLog = {
 };
 
 function clientOf(host: string, { password, tls }: Access, more: object): Client {
-  const client = new Client({
+  const client = new (driver().Client)({
     ...{ host, port: clientPort, user: 'postgres', password, application_name: logReader },
     connectionTimeoutMillis: answerTimeoutMs,
     ...tlsOptions(tls && { authority: tls.authority, name: host }),

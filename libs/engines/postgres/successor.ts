@@ -1,7 +1,7 @@
-import { escapeLiteral } from 'pg';
 import { messageOf } from '../../errors/catalogue.ts';
 import type { Ask } from './ask.ts';
 import { againFile, dataFolder, settingsFile } from './begin.ts';
+import { escapeLiteral } from './driver.ts';
 import { isPostgresError } from './errors.ts';
 import {
   bringRest,
