@@ -60,13 +60,19 @@ export async function handleMessages(
     }
   };
 
-  const progress = setInterval(() => {
+  // It ends when nothing runs, so that it does not wake an idle process.
+  let progress: NodeJS.Timeout | undefined;
+  const tellProgress = (): void => {
     for (const message of running.keys()) message.working();
-  }, progressIntervalMs);
+    if (running.size > 0) return;
+    clearInterval(progress);
+    progress = undefined;
+  };
   try {
     await consume(connection, { ...durable, prefetch: concurrency }, signal, async (message) => {
       const end = run(message).finally(() => running.delete(message));
       running.set(message, end);
+      progress ??= setInterval(tellProgress, progressIntervalMs);
       if (running.size >= concurrency) await Promise.race(running.values());
     });
     await Promise.all(running.values());

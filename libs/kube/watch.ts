@@ -78,11 +78,12 @@ export async function* watchObjects(options: WatchOptions): AsyncGenerator<Chang
         signal: AbortSignal.any([signal, end.signal]),
       });
       const openedMs = performance.now();
-      settled = setTimeout(() => {
-        failures = 0;
-        outage.end();
-        refusal.end();
-      }, settledMs);
+      if (failures > 0 || outage.active)
+        settled = setTimeout(() => {
+          failures = 0;
+          outage.end();
+          refusal.end();
+        }, settledMs);
       for await (const event of eventsOf(stream, type, silenceMs, end)) {
         if (event.type !== 'bookmark') yield { type: event.type, object: event.object };
         version = event.object.metadata.resourceVersion;

@@ -2,7 +2,6 @@ import { type WorkerOptions as BullOptions, type Job, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { wait } from '../service/backoff.ts';
 import type { Outage } from '../service/outage.ts';
-import type { LockWatch } from './lock.ts';
 import { refusalOf } from './redis.ts';
 import type { Outcome } from './run.ts';
 import type { TaskData } from './task.ts';
@@ -19,8 +18,6 @@ redis.call('DEL', KEYS[2])
 return 1`;
 
 export interface Watched {
-  /** The locks of the running tasks, by BullMQ's id. */
-  locks: Map<string, LockWatch>;
   /** The outage of a Redis that answers, and refuses. */
   refused: Outage;
   stopping: AbortSignal;
@@ -28,11 +25,8 @@ export interface Watched {
   redis: Redis;
 }
 
-/**
- * Tells each lock's watch when it was renewed, by the time the request was sent, and when it is lost. Waits after every
- * error of Redis, and says when one that has refused does so no more.
- */
-export class LockWatchingWorker extends Worker<TaskData, Outcome> {
+/** Waits after every error of Redis, and says when one that has refused does so no more. */
+export class PatientWorker extends Worker<TaskData, Outcome> {
   readonly #watched: Watched;
 
   constructor(
@@ -73,21 +67,6 @@ export class LockWatchingWorker extends Worker<TaskData, Outcome> {
   /** Ends early at `close`. BullMQ asks for no certain delay where it waits for tasks and that fails. */
   override delay(delayMs = retryDelayMs): Promise<void> {
     return wait(delayMs, this.#watched.stopping);
-  }
-
-  override async extendJobLocks(ids: string[], tokens: string[], durationMs: number): Promise<string[]> {
-    const sentAtMs = performance.now();
-    const lost = await super.extendJobLocks(ids, tokens, durationMs);
-    for (const id of ids) {
-      if (lost.includes(id)) this.#watched.locks.get(id)?.abort('the lock was lost');
-      else this.#watched.locks.get(id)?.renewed(sentAtMs);
-    }
-    return lost;
-  }
-
-  /** Stops the timers that BullMQ's own `close` leaves running when it cannot end for want of Redis. */
-  abandon(): Promise<void> {
-    return this.lockManager.close();
   }
 }
 

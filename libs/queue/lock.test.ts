@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { watchLock } from './lock.ts';
+import { holdLock, type Renewal } from './lock.ts';
 
 /**
  * Steps through time on a mocked clock; `performance.now()` stands in for it. It begins at a whole millisecond:
@@ -18,9 +18,12 @@ function atTime(t: TestContext) {
     freeze(ms: number) {
       nowMs += ms;
     },
-    pass(ms: number) {
-      nowMs += ms;
-      t.mock.timers.tick(ms);
+    async pass(ms: number) {
+      for (let step = 0; step < ms; step++) {
+        await Promise.resolve();
+        nowMs++;
+        t.mock.timers.tick(1);
+      }
     },
     restore() {
       performance.now = real;
@@ -28,33 +31,47 @@ function atTime(t: TestContext) {
   };
 }
 
-test('without a renewal the signal is aborted at three quarters of the duration', (t) => {
+const unanswered = () => new Promise<Renewal>(() => {});
+
+test('without a renewal the signal is aborted at three quarters of the duration', async (t) => {
   const time = atTime(t);
-  const lock = watchLock(1000, time.startMs);
-  time.pass(749);
+  const lock = holdLock(1000, time.startMs, unanswered);
+  await time.pass(749);
   lock.check();
   assert.equal(lock.signal.aborted, false);
-  time.pass(1);
+  await time.pass(1);
   assert.equal(lock.signal.aborted, true);
   assert.throws(() => lock.check(), /not renewed/);
   time.restore();
 });
 
-test('a renewal counts from when it was sent, not from when it was answered', (t) => {
+test('a renewal counts from when it was sent, and no other is sent while it is on its way', async (t) => {
   const time = atTime(t);
-  const lock = watchLock(1000, time.startMs);
-  time.pass(600);
-  lock.renewed(time.startMs + 400);
-  time.pass(549);
+  const answer = Promise.withResolvers<Renewal>();
+  const renew = t.mock.fn(unanswered, () => answer.promise, { times: 1 });
+  const lock = holdLock(1000, time.startMs, renew);
+  await time.pass(600);
+  assert.equal(renew.mock.callCount(), 1);
+  answer.resolve('renewed');
+  await time.pass(399);
   assert.equal(lock.signal.aborted, false);
-  time.pass(1);
+  await time.pass(1);
   assert.equal(lock.signal.aborted, true);
+  time.restore();
+});
+
+test('a renewal that fails is tried again, and the lock holds', async (t) => {
+  const time = atTime(t);
+  let count = 0;
+  const lock = holdLock(1000, time.startMs, async () => (count++ % 2 === 0 ? 'unknown' : 'renewed'));
+  await time.pass(5000);
+  lock.check();
   time.restore();
 });
 
 test('a process that stood still knows it before its timer does', (t) => {
   const time = atTime(t);
-  const lock = watchLock(1000, time.startMs);
+  const lock = holdLock(1000, time.startMs, unanswered);
   time.freeze(5000);
   assert.equal(lock.signal.aborted, false);
   assert.throws(() => lock.check(), /not renewed/);
@@ -62,14 +79,15 @@ test('a process that stood still knows it before its timer does', (t) => {
   time.restore();
 });
 
-test('a lost lock aborts at once, a stopped watch never', (t) => {
+test('a lost lock aborts at the next renewal; a stopped one is not renewed, and never aborts', async (t) => {
   const time = atTime(t);
-  const lost = watchLock(1000, time.startMs);
-  lost.abort('the lock was lost');
-  assert.throws(() => lost.check(), /lost/);
-  const stopped = watchLock(1000, time.startMs);
+  const lost = holdLock(1000, time.startMs, async () => 'lost');
+  const renew = t.mock.fn(unanswered);
+  const stopped = holdLock(1000, time.startMs, renew);
   stopped.stop();
-  time.pass(5000);
-  assert.equal(stopped.signal.aborted, false);
+  await time.pass(251);
+  assert.throws(() => lost.check(), /lost/);
+  await time.pass(5000);
+  assert.deepEqual([stopped.signal.aborted, renew.mock.callCount()], [false, 0]);
   time.restore();
 });

@@ -1,46 +1,67 @@
-/** Watches over the lock of one run and says when it can no longer be trusted. */
-export interface LockWatch {
+/** The lock of one run, which says when it can no longer be trusted. */
+export interface Lock {
   readonly signal: AbortSignal;
-  /** The lock was renewed by a request that was sent at this time of `performance.now()`. */
-  renewed(sentAtMs: number): void;
-  /** The lock is known to be lost, or the run is no longer wanted. */
+  /** The run is no longer wanted. */
   abort(reason: string): void;
   /** Throws the reason when the lock cannot be trusted right now, even where a timer is late. */
   check(): void;
-  /** Ends the watch. */
+  /** Ends the renewals and the watch. */
   stop(): void;
 }
 
+/** What Redis has said to a renewal; `unknown` after an error. */
+export type Renewal = 'renewed' | 'lost' | 'unknown';
+
 /**
- * Aborts when the lock has not been renewed for three quarters of its duration. Redis lets go of it after the
- * whole, counted from no earlier than `takenAtMs`, and only then may another worker begin: the last quarter is
- * what the aborted run has to stop what it is doing.
+ * Renews the lock after each quarter of its duration, and aborts when that has not succeeded for three quarters. Redis lets
+ * go of it after the whole, counted from no earlier than `takenAtMs` (of `performance.now()`), and only then may another
+ * worker begin: the last quarter is what the aborted run has to stop what it is doing. `renew` never rejects.
  */
-export function watchLock(durationMs: number, takenAtMs: number): LockWatch {
+export function holdLock(durationMs: number, takenAtMs: number, renew: () => Promise<Renewal>): Lock {
   const controller = new AbortController();
   const trustedMs = 0.75 * durationMs;
   let sinceMs = takenAtMs;
-  let timer: NodeJS.Timeout;
-  const abort = (reason: string) => {
+  let isRenewing = false;
+  let isStopped = false;
+  let timer: NodeJS.Timeout | undefined;
+  const leftMs = () => sinceMs + trustedMs - performance.now();
+  const stop = () => {
+    isStopped = true;
     clearTimeout(timer);
+  };
+  const abort = (reason: string) => {
+    stop();
     controller.abort(new Error(reason));
   };
-  const look = () => {
-    const remainingMs = sinceMs + trustedMs - performance.now();
-    if (remainingMs <= 0) abort('the lock was not renewed in time');
-    else timer = setTimeout(look, Math.ceil(remainingMs));
+  const abortIfLate = () => {
+    if (leftMs() <= 0) abort('the lock was not renewed in time');
   };
-  timer = setTimeout(look, trustedMs);
+  const wind = () => {
+    timer = setTimeout(tend, Math.ceil(Math.max(0, Math.min(durationMs / 4, leftMs()))));
+  };
+
+  async function tend(): Promise<void> {
+    abortIfLate();
+    if (isStopped) return;
+    wind();
+    // Requests wait for a Redis that is away, and would pile up.
+    if (isRenewing) return;
+    isRenewing = true;
+    const sentAtMs = performance.now();
+    const renewal = await renew();
+    isRenewing = false;
+    if (renewal === 'renewed') sinceMs = sentAtMs;
+    else if (renewal === 'lost' && !isStopped) abort('the lock was lost');
+  }
+
+  wind();
   return {
     signal: controller.signal,
-    renewed(sentAtMs) {
-      sinceMs = sentAtMs;
-    },
     abort,
     check() {
-      if (performance.now() - sinceMs >= trustedMs) abort('the lock was not renewed in time');
+      abortIfLate();
       controller.signal.throwIfAborted();
     },
-    stop: () => clearTimeout(timer),
+    stop,
   };
 }

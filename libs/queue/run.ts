@@ -2,7 +2,7 @@ import type { Redis } from 'ioredis';
 import { messageOf } from '../errors/catalogue.ts';
 import { backoffMs } from '../service/backoff.ts';
 import type { Log } from '../service/log.ts';
-import type { LockWatch } from './lock.ts';
+import type { Lock } from './lock.ts';
 import type { Look } from './looks.ts';
 import { dueAgainMs, keysOf, nowByRedis } from './redis.ts';
 import type { TaskData, Wake } from './task.ts';
@@ -59,7 +59,7 @@ return { failures, woken }`;
 export async function runTask(
   context: { redis: Redis; kube: string; log: Log; random: () => number },
   data: TaskData,
-  lock: LockWatch,
+  lock: Lock,
   handler: TaskHandler,
 ): Promise<Outcome> {
   const { redis, kube, log, random } = context;

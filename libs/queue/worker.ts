@@ -5,9 +5,9 @@ import type { ServerAccess } from '../service/access.ts';
 import { wait } from '../service/backoff.ts';
 import { type Log, tellFirst } from '../service/log.ts';
 import { createOutage, type Outage, shareOutage } from '../service/outage.ts';
-import { LockWatchingWorker, retryDelayMs, tellRefusal } from './bull-worker.ts';
+import { PatientWorker, retryDelayMs, tellRefusal } from './bull-worker.ts';
 import { startClock } from './due.ts';
-import { type LockWatch, watchLock } from './lock.ts';
+import { holdLock, type Lock, type Renewal } from './lock.ts';
 import { type LookHandler, lookForEver } from './looks.ts';
 import { openRedis, queueName, queuePrefix, refusalOf } from './redis.ts';
 import { type Outcome, runTask, type TaskHandler } from './run.ts';
@@ -67,11 +67,11 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     return copy;
   };
   const queue = openQueue(redis, kube, log);
-  /** The locks of the running tasks, by BullMQ's id. */
-  const locks = new Map<string, LockWatch>();
-  /** The last run of each key in this process: BullMQ's id of its task, and its end. */
-  const runs = new Map<string, { id: string; ended: Promise<void> }>();
-  const runsEnded = () => Promise.all([...runs.values()].map(({ ended }) => ended));
+  /** The locks of the running tasks. */
+  const locks = new Set<Lock>();
+  /** The end of the last run of each key in this process. */
+  const runs = new Map<string, Promise<void>>();
+  const runsEnded = () => Promise.all(runs.values());
   const requests = new Set<Promise<void>>();
   let cutOff = 0;
   const stop = new AbortController();
@@ -93,20 +93,33 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     requests.add(answered);
   };
 
+  async function renew({ id = '', token = '' }: Job<TaskData, Outcome>): Promise<Renewal> {
+    try {
+      const lost = await worker.extendJobLocks([id], [token], lockDurationMs);
+      return lost.length === 0 ? 'renewed' : 'lost';
+    } catch (error) {
+      tellError(error as Error);
+      return 'unknown';
+    }
+  }
+
+  function tellError(error: Error): void {
+    tellRefusal(refused, error);
+    // The copy of the connection may still fail when the first is back: that belongs to the same outage.
+    const ofConnection = outage.active || 'syscall' in error || error.message === 'Connection is closed.';
+    sparing[ofConnection ? 'debug' : 'warn']({ reason: messageOf(error) }, 'queue error');
+  }
+
   const process = async (job: Job<TaskData, Outcome>): Promise<Outcome> => {
     const { key } = job.data;
-    const id = job.id ?? key;
-    const lock = watchLock(lockDurationMs, takenAtMs(job));
-    locks.set(id, lock);
+    const lock = holdLock(lockDurationMs, takenAtMs(job), () => renew(job));
+    locks.add(lock);
     // When Redis lost its locks, a key may be handed out while it still runs here: then it has to wait.
     const before = runs.get(key);
     const { promise: ended, resolve: end } = Promise.withResolvers<void>();
-    const run = { id, ended };
-    runs.set(key, run);
+    runs.set(key, ended);
     try {
-      await before?.ended;
-      // BullMQ knows locks by the id of their task: with the end of that run it has stopped to renew this one's, too.
-      if (before?.id === id) throw new Error('its last run here outlived its lock');
+      await before;
       const outcome = await runTask({ redis, kube, log: sparing, random }, job.data, lock, (task, signal) => {
         // To take it was to write: Redis accepts that again.
         refused.end();
@@ -125,12 +138,12 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     } finally {
       end();
       lock.stop();
-      if (locks.get(id) === lock) locks.delete(id);
-      if (runs.get(key) === run) runs.delete(key);
+      locks.delete(lock);
+      if (runs.get(key) === ended) runs.delete(key);
     }
   };
 
-  const worker = new LockWatchingWorker(
+  const worker = new PatientWorker(
     queueName(kube),
     process,
     {
@@ -139,6 +152,8 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
       autorun: false,
       concurrency,
       lockDuration: lockDurationMs,
+      // BullMQ's timer for that would wake an idle process, too. Each run renews its own lock.
+      skipLockRenewal: true,
       stalledInterval: stalledIntervalMs,
       // A task whose workers keep dying is still due; that it kills them is for the pass to find out.
       maxStalledCount: Number.MAX_SAFE_INTEGER,
@@ -147,18 +162,13 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
       // next round of chores, and ours has but one a second (`hz`).
       drainDelay: 9.5,
     },
-    { locks, refused, stopping: stop.signal, redis },
+    { refused, stopping: stop.signal, redis },
   );
 
   worker.on('failed', (job) => {
     if (job !== undefined) request(job.data.key, addTask(queue, job.data.key));
   });
-  worker.on('error', (error) => {
-    tellRefusal(refused, error);
-    // The copy of the connection may still fail when the first is back: that belongs to the same outage.
-    const ofConnection = outage.active || 'syscall' in error || error.message === 'Connection is closed.';
-    sparing[ofConnection ? 'debug' : 'warn']({ reason: messageOf(error) }, 'queue error');
-  });
+  worker.on('error', tellError);
   worker.run().catch((error) => log.error({ reason: messageOf(error) }, 'the queue worker ended'));
   const looking = lookForEver({ redis, queue, kube, concurrency, log: sparing, signal: stop.signal }, look);
 
@@ -169,13 +179,12 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
       // Takes no more tasks from here on.
       const closed = worker.close().then(() => Promise.all(requests));
       if (!(await endsWithin(runsEnded(), closeTimeoutMs))) {
-        for (const lock of locks.values()) lock.abort('the worker is closing');
+        for (const lock of locks) lock.abort('the worker is closing');
         await endsWithin(runsEnded(), abortGraceMs);
       }
       // What Redis has not confirmed by then is cut off: the locks run out and another worker takes over.
       await endsWithin(Promise.all([closed, clock.ended, looking]), confirmTimeoutMs);
       for (const connection of [redis, ...copies]) connection.disconnect();
-      await worker.abandon();
     },
   };
 }
