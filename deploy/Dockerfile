@@ -12,5 +12,6 @@ USER 65532:65532
 # Code compiled for this very Node and kind of CPU; anywhere else Node does without.
 ENV PATH=/usr/local/bin NODE_COMPILE_CACHE=/app/compiled NODE_COMPILE_CACHE_PORTABLE=1
 # The argument is services/NAME/main.ts: of the watcher, the worker, the observer, or the operator, which is all three.
-# The chart says the same: docs/performance.md tells what young garbage costs.
-ENTRYPOINT ["node", "--max-semi-space-size=16"]
+# libs/service/runtime.ts says why Node is started so.
+ENV MALLOC_ARENA_MAX=1
+ENTRYPOINT ["node", "--max-semi-space-size=16", "--v8-pool-size=1"]

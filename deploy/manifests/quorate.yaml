@@ -7620,9 +7620,11 @@ spec:
         - name: operator
           image: "quorate:0.1.0"
           imagePullPolicy: IfNotPresent
-          # In so small a container Node collects young garbage in 1 MiB, which takes a busy worker a fifth of its time.
-          command: [node, --max-semi-space-size=4, /app/services/operator/main.ts]
+          command: [node, --max-semi-space-size=4, --v8-pool-size=1, /app/services/operator/main.ts]
           env:
+            - { name: NODE_COMPILE_CACHE, value: /app/compiled }
+            - { name: NODE_COMPILE_CACHE_PORTABLE, value: "1" }
+            - { name: MALLOC_ARENA_MAX, value: "1" }
             - name: QUORATE_KUBE
               value: "local"
             - name: QUORATE_KUBE_REQUESTS_PER_SECOND

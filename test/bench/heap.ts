@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ProgramPaths } from '../../services/cli/toolchain/programs.ts';
-import { startStand } from '../pipeline/stand.ts';
+import { optionsOfPod, startStand } from '../pipeline/stand.ts';
 import { until } from '../wait.ts';
 import { createClusters } from './load/clusters.ts';
 import { untilResting } from './load/passes.ts';
@@ -30,7 +30,7 @@ export async function measureHeap(programs: ProgramPaths, log: (line: string) =>
   opened.defer(() => stand.stop());
   // The first fills the cache of compiled code, which the image brings.
   await stand.startWorkers(1);
-  const options = `--max-old-space-size=256 --max-semi-space-size=16 --heapsnapshot-signal=SIGUSR2 --diagnostic-dir=${dir}`;
+  const options = `${optionsOfPod('worker')} --heapsnapshot-signal=SIGUSR2 --diagnostic-dir=${dir}`;
   await stand.startWorkers(1, () => ({ NODE_OPTIONS: options }));
   await createClusters(stand, { first: 0, end: clusterCount }, () => {});
   await untilResting(stand, clusterCount);

@@ -7,6 +7,7 @@ import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { modelFields } from '../../libs/kube/models.ts';
 import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import { settings } from '../../libs/service/config.ts';
+import { allocatorSettings, nodeOptionsOf } from '../../libs/service/runtime.ts';
 import { consoleSettings } from '../../services/console/settings.ts';
 import { watcherSettings } from '../../services/watcher/settings.ts';
 import { workerSettings } from '../../services/worker/settings.ts';
@@ -233,7 +234,14 @@ describe('the chart', () => {
       console: consoleSettings,
     };
     const schema = schemas[container.name as keyof typeof schemas];
-    const environment = (container.env ?? []).filter(({ name }) => name !== 'LOG_LEVEL');
+    const ofNode = {
+      NODE_COMPILE_CACHE: '/app/compiled',
+      NODE_COMPILE_CACHE_PORTABLE: '1',
+      ...allocatorSettings,
+    };
+    const { env: all = [] } = container;
+    assert.partialDeepStrictEqual(Object.fromEntries(all.map(({ name, value }) => [name, value])), ofNode);
+    const environment = all.filter(({ name }) => name !== 'LOG_LEVEL' && !(name in ofNode));
     const mounts = (container.volumeMounts ?? []).map(({ mountPath }) => mountPath);
     const given = environment.map(({ name, value = 'from a Secret' }): [string, string] => {
       assert.ok(name in schema.shape, `${name} is no setting`);
@@ -247,11 +255,7 @@ describe('the chart', () => {
     });
     schema.parse(Object.fromEntries(given));
     const main = `/app/services/${container.name}/main.ts`;
-    assert.deepEqual(container.command, [
-      'node',
-      `--max-semi-space-size=${container.name === 'operator' ? 4 : 16}`,
-      main,
-    ]);
+    assert.deepEqual(container.command, ['node', ...nodeOptionsOf(container.name), main]);
     // So that the watcher takes none of Quorate's own pods for a member.
     assert.notEqual(spec.template.metadata.labels[labels.managedBy], labels.managedByValue);
   });

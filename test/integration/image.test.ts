@@ -7,6 +7,7 @@ import { after, before, type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
 import { services } from '../../deploy/image/app.ts';
 import { user } from '../../deploy/image/system.ts';
+import { allocatorSettings, nodeOptionsOf } from '../../libs/service/runtime.ts';
 import { reply, startScriptedApi, testToken } from '../kube-api.ts';
 import { startNats, startRedis } from '../servers.ts';
 import { createServiceAccount, type ServiceAccount, serviceAccountPath } from '../service-account.ts';
@@ -158,10 +159,14 @@ test('is under 200 MB beyond Node', () => {
   assert.ok(bytes < 200e6, `${Math.round(bytes / 1e6)} MB`);
 });
 
-test('Docker builds it with the same Node', () => {
+test('Docker builds it with the same Node, and starts that as the chart does', () => {
   const { devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
   const dockerfile = readFileSync('deploy/Dockerfile', 'utf8');
   assert.equal(/library\/node:([\d.]+)-/.exec(dockerfile)?.[1], devDependencies.node);
   assert.match(dockerfile, new RegExp(`^USER ${user.id}:${user.id}$`, 'm'));
+  const entrypoint = JSON.parse(/^ENTRYPOINT (.*)$/m.exec(dockerfile)?.[1] ?? '');
+  assert.deepEqual(entrypoint, ['node', ...nodeOptionsOf('worker')]);
+  for (const [name, value] of Object.entries(allocatorSettings))
+    assert.ok(dockerfile.includes(`ENV ${name}=${value}`));
   assert.equal(`v${devDependencies.node}`, process.version, 'tests run with the same');
 });

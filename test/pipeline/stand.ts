@@ -5,6 +5,7 @@ import { connectKube } from '../../libs/kube/client.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { connectTasks, type Tasks } from '../../libs/queue/tasks.ts';
 import { createLog } from '../../libs/service/log.ts';
+import { allocatorSettings, nodeOptionsOf } from '../../libs/service/runtime.ts';
 import { compileCache } from '../../services/cli/cache.ts';
 import {
   type ManagedProcess,
@@ -61,9 +62,9 @@ export type Service = ManagedProcess & { httpPort: number };
 const here = fileURLToPath(new URL('.', import.meta.url));
 const startLimitMs = 120_000;
 
-/** The heap that Node has in a pod of 512 MiB, as the chart makes them; on a large machine it takes far more. */
-const heapOfPod = (size?: string) =>
-  `--max-old-space-size=256 --max-semi-space-size=${size === 'small' ? 4 : 16}`;
+/** Node as it is in a pod of 512 MiB, as the chart makes them; on a large machine it takes far more. */
+export const optionsOfPod = (service: string): string =>
+  ['--max-old-space-size=256', ...nodeOptionsOf(service)].join(' ');
 
 /** What runs beside the workers. In the size `small` that is nothing: its worker is the operator. */
 const besideWorkers = {
@@ -87,7 +88,9 @@ export async function startStand(options: {
   const stack = await startStack({ ...options, report, environment, services: [] });
   const { kubeconfigPath, natsUrl, redisUrl } = stack;
   const { logs } = runFolder(stack.dir);
+  const working = options.size === 'small' ? 'operator' : 'worker';
   const base = {
+    ...allocatorSettings,
     ...environment,
     KUBECONFIG: kubeconfigPath,
     NATS_URL: natsUrl,
@@ -100,7 +103,7 @@ export async function startStand(options: {
     QUORATE_USAGE_MS: '0',
     ...common,
     NODE_COMPILE_CACHE: compileCache(),
-    NODE_OPTIONS: [environment['NODE_OPTIONS'], heapOfPod(options.size)].filter(Boolean).join(' '),
+    NODE_OPTIONS: [environment['NODE_OPTIONS'], optionsOfPod(working)].filter(Boolean).join(' '),
   };
 
   async function start(name: string, main: string, settings: Record<string, string> = {}): Promise<Service> {
@@ -127,7 +130,6 @@ export async function startStand(options: {
     start('members', 'members.ts'),
     ...besideWorkers[options.size ?? 'single'].map((name) => start(name, `${name.replace(/-\d+$/, '')}.ts`)),
   ]);
-  const working = options.size === 'small' ? 'operator' : 'worker';
   let workers: Service[] = [];
   const kube = connectKube({ id: 'local', kubeconfigPath });
   const kubectl = createKubectl(options.programs.kubectl ?? 'kubectl', kubeconfigPath);

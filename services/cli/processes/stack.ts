@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { allocatorSettings, nodeOptionsOf } from '../../../libs/service/runtime.ts';
 import { compileCache } from '../cache.ts';
 import { describeRun, runFolder, takeFolder } from '../run-folder.ts';
 import { type Images, ownImage } from '../toolchain/images.ts';
@@ -149,12 +150,20 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     // One for all, so that what stands for a secret is the same in every record of this run.
     const digestKey = environment['QUORATE_DIGEST_KEY'] || randomBytes(32).toString('hex');
     for (const { name, service } of serviceInstances(options.services, options.workers ?? 2)) {
-      // As the chart has it; on a large machine Node would keep up to 128 MiB for young garbage.
-      const heap = service === 'operator' ? ['--max-semi-space-size=4'] : [];
       const definition: ProcessDefinition = {
         name,
-        command: [process.execPath, ...heap, join(repository, 'services', service, 'main.ts')],
-        environment: { ...base, ...reach, QUORATE_DIGEST_KEY: digestKey, QUORATE_INSTANCE: name },
+        command: [
+          process.execPath,
+          ...nodeOptionsOf(service),
+          join(repository, 'services', service, 'main.ts'),
+        ],
+        environment: {
+          ...allocatorSettings,
+          ...base,
+          ...reach,
+          QUORATE_DIGEST_KEY: digestKey,
+          QUORATE_INSTANCE: name,
+        },
         logPath: logPath(name),
         ipc: true,
       };

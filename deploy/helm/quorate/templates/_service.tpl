@@ -53,10 +53,13 @@ spec:
 - name: {{ .service }}
   {{- $image := .root.Values.image }}
   {{- include "quorate.image" (merge (dict "tag" ($image.tag | default .root.Chart.AppVersion)) $image) | nindent 2 }}
-  # In so small a container Node collects young garbage in 1 MiB, which takes a busy worker a fifth of its time.
-  {{- /* It keeps three times this size, so the operator, which is there to be small, takes less. */}}
-  command: [node, --max-semi-space-size={{ if eq .service "operator" }}4{{ else }}16{{ end }}, /app/services/{{ .service }}/main.ts]
+  {{- /* libs/service/runtime.ts says why. */}}
+  command: [node, --max-semi-space-size={{ if eq .service "operator" }}4{{ else }}16{{ end }}, --v8-pool-size=1, /app/services/{{ .service }}/main.ts]
   env:
+    {{- /* As in the Dockerfile. An image that was made of `npm run image` without Docker has no environment. */}}
+    - { name: NODE_COMPILE_CACHE, value: /app/compiled }
+    - { name: NODE_COMPILE_CACHE_PORTABLE, value: "1" }
+    - { name: MALLOC_ARENA_MAX, value: "1" }
     {{- include "quorate.settings" .root | nindent 4 }}
     {{- with .environment }}
     {{- . | trim | nindent 4 }}
