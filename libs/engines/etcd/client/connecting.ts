@@ -15,6 +15,8 @@ export function limitConnecting(): void {
     const end = () => {
       if (socket.connecting) socket.destroy(new Error(`no connection within ${connectingLimitMs} ms`));
     };
-    setTimeout(end, connectingLimitMs).unref();
+    const timer = setTimeout(end, connectingLimitMs).unref();
+    // It would wake an idle process for nothing.
+    socket.once('connect', () => clearTimeout(timer));
   });
 }
