@@ -99,9 +99,9 @@ test("that of an earlier cluster of this name is taken over, and somebody else's
   assert.equal(entriesOf(await secretOf(kube))['host'], 'old');
 });
 
-test('it is noted when applications were last told to come another way', async () => {
+test('it is noted when applications were last told to come to another port', async () => {
   const kube = createMemoryKube();
-  const changedAtMs = async () => (await readBinding(ofPrimary, contextOf(kube)))?.changedAtMs;
+  const changedAtMs = async () => (await readBinding(ofPrimary, contextOf(kube)))?.portChangedAtMs;
   const applied = (nowMs: number, change = {}) => {
     const args = argsOf(null);
     return applyBinding(ofPrimary)(

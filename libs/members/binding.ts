@@ -19,12 +19,15 @@ export interface BindingFact {
   state: 'missing' | 'outdated' | 'current' | 'foreign';
   /** It tells applications to come with TLS. */
   hasTls?: true;
-  /** When it last turned them to TLS or from it, or to another port, in milliseconds since 1970. Members wait until they know that. */
+  /** When it last turned them to TLS or from it, in milliseconds since 1970. Members wait until they know that. */
   changedAtMs?: number;
+  /** The same for another port alone. */
+  portChangedAtMs?: number;
 }
 
-/** On the Secret, as a date. */
+/** On the Secret, as dates. */
 export const changedAtAnnotation = 'quorate.io/changed-at';
+export const portChangedAtAnnotation = 'quorate.io/port-changed-at';
 
 /** All of it that is no secret. */
 export interface Address {
@@ -100,10 +103,12 @@ export async function readBinding(
   if (ownerOf(rules, secret)?.name !== key.name) return { state: 'foreign' };
   const { ownerUid, labelled } = ownedFact(rules, secret);
   const isCurrent = isDeepStrictEqual(secret['data'], wanted);
-  const changedAtMs = Date.parse(secret.metadata.annotations?.[changedAtAnnotation] ?? '');
+  const timeOf = (annotation: string) => Date.parse(secret.metadata.annotations?.[annotation] ?? '');
+  const [changedAtMs, portChangedAtMs] = [timeOf(changedAtAnnotation), timeOf(portChangedAtAnnotation)];
   return {
     state: isCurrent && labelled && ownerUid === resource.metadata.uid ? 'current' : 'outdated',
     ...('ca.crt' in entriesOf(secret) && { hasTls: true }),
     ...(Number.isFinite(changedAtMs) && { changedAtMs }),
+    ...(Number.isFinite(portChangedAtMs) && { portChangedAtMs }),
   };
 }

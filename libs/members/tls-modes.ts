@@ -40,9 +40,10 @@ const outdatedMs = 2 * 60_000;
 /** Whether applications have had time to read how they are to connect by now. Until then members take them as before, too. */
 export function isKnown({ facts: { binding }, spec, pods, nowMs }: World): boolean {
   if (!binding?.ok) return false;
-  const { state, hasTls = false, changedAtMs = 0 } = binding.value ?? {};
+  const { state, hasTls = false, changedAtMs = 0, portChangedAtMs = 0 } = binding.value ?? {};
   if (nowMs - changedAtMs < outdatedMs) return false;
-  if (pods.length > 0) return state !== 'outdated' && state !== 'missing';
+  if (pods.length > 0)
+    return nowMs - portChangedAtMs >= outdatedMs && state !== 'outdated' && state !== 'missing';
   // It is not mended while all members are away, so what it says counts. To wait for nothing would let in clients without TLS.
   return state === 'missing' || state === 'foreign' || hasTls === (spec.tls !== undefined);
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Engine, Plan } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
+import { entriesOf } from '../../members/password.ts';
 import { simulatedNode } from '../../members/simulate/node.ts';
 import { renewals } from '../../members/testing/renewal.ts';
 import { storyWith } from '../../members/testing/story.ts';
@@ -69,4 +70,11 @@ for (const members of [1, 3])
 
 test('members that were all away return with nothing but TLS', async () => {
   await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
+});
+
+test('they do so as well while applications are led to the port of users', async () => {
+  const story = await storyOf({ members: 3, tls: {} });
+  story.edit({ users: [] });
+  await story.until('applications are told', () => entriesOf(story.secret('example-app'))['port'] === '9096');
+  await assertReturnsWithTls(story);
 });

@@ -1,6 +1,6 @@
 import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
 import { type KubeObject, type ObjectMeta, resourceTypes } from '../../kube/object.ts';
-import { type Address, bindingEntries, changedAtAnnotation } from '../binding.ts';
+import { type Address, bindingEntries, changedAtAnnotation, portChangedAtAnnotation } from '../binding.ts';
 import { ownerOf } from '../objects/owned.ts';
 import { dataOf, entriesOf, passwordSecretName, versionOf } from '../password.ts';
 import type { Rules } from '../rules.ts';
@@ -19,9 +19,14 @@ export interface ApplyBinding {
   nowMs?: number;
 }
 
-/** Another password or authority is no other way: members take no more clients than before for it. */
-const wayOf = (entries: Record<string, string | undefined>): string =>
-  `${entries['port']} ${'ca.crt' in entries}`;
+type Entries = Record<string, string | undefined>;
+
+/** Which annotation notes that change. Another password or authority needs none: members take no more clients than before for it. */
+function annotationFor(before: Entries, after: Entries): string | undefined {
+  const hasTls = (entries: Entries) => 'ca.crt' in entries;
+  if (hasTls(before) !== hasTls(after)) return changedAtAnnotation;
+  return before['port'] === after['port'] ? undefined : portChangedAtAnnotation;
+}
 
 /** Makes or mends the Secret for applications. That of an earlier cluster of this name becomes this one's. */
 export const applyBinding =
@@ -52,8 +57,9 @@ export const applyBinding =
     const { uid = '' } = present.metadata;
     const before = Object.keys((present['data'] ?? {}) as object).map((entry) => [entry, null]);
     const { labels, ownerReferences } = metadata;
-    const isChanged = nowMs !== undefined && wayOf(entriesOf(present)) !== wayOf(entries);
-    const noted = isChanged && { annotations: { [changedAtAnnotation]: new Date(nowMs).toISOString() } };
+    const annotation = annotationFor(entriesOf(present), entries);
+    const noted = nowMs !== undefined &&
+      annotation && { annotations: { [annotation]: new Date(nowMs).toISOString() } };
     const patch = {
       metadata: { uid, labels, ownerReferences, ...noted },
       data: { ...Object.fromEntries(before), ...data },
