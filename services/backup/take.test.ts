@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { after, test } from 'node:test';
 import type { Copying, Counts } from '../../libs/engine/copying.ts';
-import { isError } from '../../libs/errors/catalogue.ts';
+import { isError, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { TakeJob } from '../../libs/members/backup/job.ts';
 import { folderStore } from '../../libs/store/folder.ts';
 import type { Store } from '../../libs/store/store.ts';
@@ -121,6 +121,17 @@ test('where the member breaks off, nothing is left that looks whole', async () =
   const { job, store, taken } = at('2026-12-17T03:00:00Z', 'broken', {}, broken);
   await assert.rejects(taken, /the member is gone/);
   assert.deepEqual(await store.list(job.folder, signal), []);
+});
+
+test('where the store fails in the middle, its error is told, and not that the copying has ended', async () => {
+  const endless = copyOf(() => new Readable({ read() { this.push(Buffer.alloc(1024)); } }));
+  const full: Store = {
+    ...folderStore(join(folder, 'full')),
+    async write(_name, source) {
+      for await (const _block of source) throw new QuorateError('STORE_FULL', 'ENOSPC');
+    },
+  };
+  await assert.rejects(at('2026-12-17T03:00:00Z', 'full', {}, endless, full).taken, { code: 'STORE_FULL' });
 });
 
 test('an attempt that fails takes what it has kept with it, so that a full store does not stay full', async () => {

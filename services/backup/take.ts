@@ -144,8 +144,9 @@ async function keep(
     pipeline([...chain, outgoing], { signal }),
     store.write(objectOf(job, name), outgoing, signal),
   ]);
-  if (copied.status === 'rejected') throw copied.reason;
+  // The store passes on why its source broke. If it fails itself, the copying learns only that nobody reads any more.
   if (written.status === 'rejected') throw written.reason;
+  if (copied.status === 'rejected') throw copied.reason;
   if (sizeBytes === 0 && !mayBeEmpty)
     throw new QuorateError('BACKUP_DAMAGED', `the member sent nothing for ${name}`);
   return { name, sizeBytes, sha256: hash.digest('hex') };
