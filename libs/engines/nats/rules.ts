@@ -44,6 +44,8 @@ const begin = `echo 'accounts { $SYS { users: [{ user: ${system.user}, password:
 case $(nats-server --version) in *v2.9.*) ;; *) echo 'cluster { pool_size: -1 }' >>/data/nats.conf ;; esac
 exec nats-server --config /data/nats.conf "$@"`;
 
+const hasJetStream = { httpGet: { path: '/healthz?js-enabled-only=true', port: ports.monitor } };
+
 export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
   name: 'nats',
   resource: natsResource,
@@ -66,10 +68,11 @@ export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
       ...['--routes', start.map((number) => `nats://${memberHost(cluster, number)}:${ports.cluster}`).join()],
     ],
     dataFolder: '/data',
-    readinessProbe: {
-      httpGet: { path: '/healthz?js-enabled-only=true', port: ports.monitor },
-      periodSeconds: 1,
-    },
+    readinessProbe: { ...hasJetStream, periodSeconds: 1 },
+    // However long it takes to read its streams.
+    startupProbe: { ...hasJetStream, periodSeconds: 1, failureThreshold: 1_000_000 },
+    // After a full disk it hangs, or stays without JetStream, also when there is room again.
+    livenessProbe: { ...hasJetStream, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 12 },
   }),
   listed: (said) => (said.ok ? (said.value.peers ?? []).map(({ name }) => name) : []),
   serves: (said) => said.ok && said.value.isCurrent,
