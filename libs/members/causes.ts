@@ -26,6 +26,7 @@ const precedence = [
   'ClaimPending',
   'Unschedulable',
   'ImagePull',
+  'DiskFull',
   'ContainerFailing',
   'PodFailed',
   'ResizePending',
@@ -76,6 +77,7 @@ function causesOf(world: World): Cause[] {
     ...terminatingCause(world, pod),
     ...claimTerminatingCause(world, pod),
     ...podCause(world, pod),
+    ...roomCause(world, pod),
     ...unreadyCause(world, pod),
   ]);
   return ofPods.sort(
@@ -149,8 +151,21 @@ function podCause(world: World, pod: PodFact): Cause[] {
   const claim = claimCause(world, pod, hindrance);
   if (claim) return [claim];
   const problem = `${problems[reason]}: ${plain(hindrance.words)}`;
+  if (hindrance.lacksRoom)
+    return [{ reason: 'DiskFull', object: pod.name, problem, action: makeRoom(world), sinceMs }];
   return [{ reason, object: pod.name, problem, action: actionFor(world, reason), sinceMs }];
 }
+
+/** Its member runs on and is ready, and yet refuses writes. */
+function roomCause(world: World, { name: object }: PodFact): Cause[] {
+  const said = world.facts.members[object];
+  if (said === undefined || !world.rules.lacksRoom?.(said)) return [];
+  const problem = 'it has failed to write its files lately, as on a full disk, and may refuse writes';
+  return [{ reason: 'DiskFull', object, problem, action: makeRoom(world), sinceMs: 0 }];
+}
+
+const makeRoom = ({ template }: World): string =>
+  `raise the size in ${template.paths.claim}, or make room on the node if its volumes share a disk; delete none of the member's files`;
 
 /** Its container runs on, and yet its member does not serve any more. */
 function unreadyCause(world: World, pod: PodFact): Cause[] {

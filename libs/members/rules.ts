@@ -38,6 +38,8 @@ export interface Rules<Spec = any, Said = any, Start = any> {
   listed?(said: Said): string[] | undefined;
   /** Whether a member that says this serves; it must be ready for Kubernetes as well. If absent, that is enough. */
   serves?(said: Said): boolean;
+  /** Whether a member that says this runs on without room for its data. Most databases end then, and their last words tell. */
+  lacksRoom?(said: Said): boolean;
   /** How many of so many members must serve for the database to: `majorityOf`, where they vote. If absent, one. */
   needed?(members: number): number;
   /** What a member is in the database's own word, e.g. "leader". */

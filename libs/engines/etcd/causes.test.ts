@@ -62,6 +62,13 @@ test('what keeps a pod from running is named, in the words of Kubernetes, with w
   }
 });
 
+test('a member that ends for want of room is told where to ask for more', () => {
+  const full = hindered(3, 'ContainerFailing', 'ended', { lacksRoom: true });
+  const { reason, message } = degraded(withThird(full));
+  assert.equal(reason, 'DiskFull');
+  assert.match(message, /raise the size in spec\.pod\.persistentVolumeClaimSpec/);
+});
+
 test('it is said at the birth of a cluster as well, once for all that suffer from the same', () => {
   const members = [1, 2, 3].map((number) => hindered(number, 'Unschedulable', 'no node matches'));
   const plan = planFor({ members, notes: { formed: false }, services: 'closed' });

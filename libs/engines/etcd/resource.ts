@@ -128,7 +128,7 @@ export const etcdSpec = fields.superRefine((spec, context) => {
 export type EtcdSpec = z.infer<typeof etcdSpec>;
 
 const conditionTypes =
-  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating, ClaimPending, Unschedulable, ImagePull, ContainerFailing, PodFailed, CertificateExpiring or CertificateMissing). Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
+  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating, ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed, CertificateExpiring or CertificateMissing). Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
 
 const { readyMembers, currentVersion, targetVersion, serviceName, binding } = memberStatus.shape;
 

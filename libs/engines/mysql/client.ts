@@ -48,6 +48,10 @@ const received = `(SELECT received_transaction_set FROM performance_schema.repli
 
 const allOf = `REPLACE(CONCAT_WS(',', NULLIF(@@GLOBAL.gtid_executed, ''), NULLIF(${received}, '')), '\\n', '')`;
 
+/** MySQL tells of a full disk in its log alone. A write to the binary log waits, and says so again every ten minutes. */
+const lacksRoom = `EXISTS (SELECT * FROM performance_schema.error_log WHERE logged > NOW() - INTERVAL 11 MINUTE
+  AND prio <> 'Note' AND (data LIKE '%No space left on device%' OR data LIKE '%system error number 28.%'))`;
+
 const question = `SELECT JSON_OBJECT(
   'id', @@server_uuid,
   'version', @@version,
@@ -61,13 +65,22 @@ const question = `SELECT JSON_OBJECT(
     'role', member_role)) FROM performance_schema.replication_group_members),
   'users', ${keptUsers},
   'databases', ${keptDatabases},
-  'areEventsLate', ${areEventsLate}
+  'areEventsLate', ${areEventsLate},
+  'lacksRoom', ${lacksRoom}
 ) AS said`;
 
 interface Said
   extends Omit<
     ServerFact,
-    'group' | 'isBusy' | 'isBeginning' | 'state' | 'isPrimary' | 'isMultiPrimary' | 'access' | 'areEventsLate'
+    | 'group'
+    | 'isBusy'
+    | 'isBeginning'
+    | 'state'
+    | 'isPrimary'
+    | 'isMultiPrimary'
+    | 'access'
+    | 'areEventsLate'
+    | 'lacksRoom'
   > {
   applied: string;
   /** MySQL answers some of these with a number, and some with `true`. */
@@ -78,6 +91,7 @@ interface Said
   users: Record<string, string> | null;
   databases: Record<string, string> | null;
   areEventsLate: number | boolean;
+  lacksRoom: number | boolean;
 }
 
 const states: Record<string, ServerFact['state']> = { ONLINE: 'online', RECOVERING: 'recovering' };
@@ -105,6 +119,7 @@ function factOf(answer: Said): ServerFact {
     ...(behind && { behind }),
     access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
     areEventsLate: isPrimary && Boolean(late),
+    ...(Boolean(answer.lacksRoom) && { lacksRoom: true }),
   };
 }
 

@@ -24,6 +24,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
   serves: (said) => said.ok && isServing(said.value),
   needed: majorityOf,
   tie,
+  lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
   role: (said) =>
     said.ok && isServing(said.value) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined,
   takes,

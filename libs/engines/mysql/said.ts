@@ -45,6 +45,8 @@ export interface ServerFact {
   access: AccessFact;
   /** It takes writes, and does not run the scheduled events yet that the primary before it ran. */
   areEventsLate: boolean;
+  /** It has lately found its disk full. */
+  lacksRoom?: true;
 }
 
 /** It hears more than half of its group. Else it answers reads with old data, and takes no writes, although it says otherwise. */

@@ -20,6 +20,7 @@ export const redisRules: Rules<RedisSpec, RedisSaid, undefined> = {
   template,
   listed: (said) => (said.ok ? said.value.lost.map(({ name }) => name) : []),
   role: (said) => (said.ok ? (said.value.of === null ? 'primary' : 'replica') : undefined),
+  lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
   takes: (text, before) => {
     const [after, present] = [settingsOf(text), settingsOf(before)];
     const names = [...new Set([...after.keys(), ...present.keys()])];

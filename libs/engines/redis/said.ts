@@ -23,6 +23,8 @@ export interface NodeFact {
   isSecure?: true;
   /** From when on the certificate is valid that it has shown us. */
   certificateFromMs?: number;
+  /** It could not write its log, and takes no writes until it can. */
+  lacksRoom?: true;
   /** Of a replica: the id of its primary. */
   of: string | null;
   /** Of a replica: whether it follows its primary at present. */
@@ -80,6 +82,10 @@ export function lateReplicas(info: string): Pick<NodeFact, 'behind'> {
   return behind ? { behind } : {};
 }
 
+/** Of the answer to INFO. */
+export const roomOf = (info: string): Pick<NodeFact, 'lacksRoom'> =>
+  fieldOf(info, 'aof_last_write_status') === 'err' ? { lacksRoom: true } : {};
+
 export const shortId = (id: string): string => id.slice(0, 10);
 
 /** Of the answers to CLUSTER NODES, CLUSTER INFO and INFO. What changes while nothing happens is left out. */
@@ -103,6 +109,7 @@ export function nodeFact(nodes: string, clusterInfo: string, info: string): Node
     isElectable: isElectable(info),
     ...(own.of !== null && !isLinked && { offset: Number(fieldOf(info, 'slave_repl_offset') ?? 0) }),
     ...lateReplicas(info),
+    ...roomOf(info),
     follows: fieldOf(info, 'master_host') ?? null,
     slots: own.slots,
     moving: own.moving,

@@ -12,15 +12,18 @@ const names = ['cache-1', 'cache-2', 'cache-3'];
 const slots = ['0-5460', '5461-10922', '10923-16383'];
 
 /** What a node says of itself and of the two others, which it reaches. */
-function saidBy(name: string, state: string): RedisSaid {
+function saidBy(name: string, state: string, info = ''): RedisSaid {
   const lines = names.map((each, index) => {
     const flags = each === name ? 'myself,master' : 'master';
     return `${'abc'[index]?.repeat(40)} 10.0.0.${index + 1}:6379@16379,${each} ${flags} - 0 0 ${index + 1} connected ${slots[index]}`;
   });
-  return { ok: true, value: nodeFact(lines.join('\n'), `cluster_state:${state}`, 'redis_version:7.0.15') };
+  return {
+    ok: true,
+    value: nodeFact(lines.join('\n'), `cluster_state:${state}`, `redis_version:7.0.15\n${info}`),
+  };
 }
 
-function statusWhere(members: Record<string, RedisSaid>) {
+function statusWhere(members: Record<string, RedisSaid>, wanted = 'Available') {
   const none = { ok: true as const, value: [] };
   const spec = redisSpec.parse({ replicas: 0 });
   const [cluster, template] = [
@@ -42,8 +45,8 @@ function statusWhere(members: Record<string, RedisSaid>) {
     },
     ...{ pods: { ok: true, value: pods }, claims: none, services: none, budgets: none },
   };
-  const { status } = planner.plan(spec, facts, 0);
-  return status?.conditions.find(({ type }) => type === 'Available');
+  const { status } = planner.plan(spec, facts, 60_000);
+  return status?.conditions.find(({ type }) => type === wanted);
 }
 
 const silent: RedisSaid = { ok: false, error: 'timed out' };
@@ -57,4 +60,11 @@ test('a node that does not answer us, and that all others reach, does not make t
 test('where one that answers misses slots, the cluster is not available', () => {
   const [first, second] = [saidBy('cache-1', 'ok'), saidBy('cache-2', 'fail')];
   assert.equal(statusWhere({ 'cache-1': first, 'cache-2': second, 'cache-3': silent })?.status, 'False');
+});
+
+test('a node that cannot write its log is named, although it is ready', () => {
+  const [first, second] = [saidBy('cache-1', 'ok'), saidBy('cache-2', 'ok', 'aof_last_write_status:err')];
+  const degraded = statusWhere({ 'cache-1': first, 'cache-2': second, 'cache-3': silent }, 'Degraded');
+  assert.equal(degraded?.reason, 'DiskFull');
+  assert.match(degraded.message, /^cache-2: .*raise the size in spec\.storage/);
 });

@@ -175,6 +175,8 @@ export interface Hindrance {
   words: string;
   /** It is unschedulable for want of a volume, as the scheduler says. */
   lacksVolume?: true;
+  /** Its container has ended for want of room on a disk, as its last words say. */
+  lacksRoom?: true;
   sinceMs: number;
   /** Its container runs again since then, and may have got over it. */
   runsSinceMs: number | null;

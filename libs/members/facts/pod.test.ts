@@ -78,8 +78,16 @@ const terminated = { terminated: { exitCode: 2, message: 'first\nunknown flag: -
 test('a container that ended for want of room, whatever it said after that', () => {
   const message = 'FATAL: could not write to file "log": No space left on device\nLOG: shut down\n';
   const full = { terminated: { exitCode: 1, message } };
-  const { trouble } = podFact(pod(waiting('CrashLoopBackOff', 'back-off 10s', full, 3)));
+  const { trouble, hindrance } = podFact(pod(waiting('CrashLoopBackOff', 'back-off 10s', full, 3)));
   assert.match(trouble ?? '', /No space left on device\)$/);
+  assert.equal(hindrance?.lacksRoom, true);
+});
+
+test('the last words of Java are those before its stack trace', () => {
+  const message = 'ERROR fatal\nCaused by: java.io.IOException: locked\n\tat a.B.c(B.java:1)\n\t... 3 more\n';
+  const ended = { terminated: { exitCode: 1, message } };
+  const { trouble } = podFact(pod(waiting('CrashLoopBackOff', 'back-off 10s', ended, 3)));
+  assert.match(trouble ?? '', /IOException: locked\)$/);
 });
 
 test('a container that crashes over and over, while it waits and while it runs again', () => {

@@ -165,10 +165,16 @@ function podTrouble(status: PodStatus | undefined, container: ContainerStatus | 
 const isBeginning = (reason: string): boolean =>
   reason === 'ContainerCreating' || reason === 'PodInitializing';
 
-/** Its last line; or, whatever it said after that, the one that tells of a full disk. All programs say that in the system's words. */
+/** All programs tell of a full disk in the system's words. */
+const tellsOfFullDisk = (text = ''): boolean => text.includes('No space left on device');
+
+/** A line of Java's stack trace, which follows what it has to say. */
+const isFrame = (line: string): boolean => /^\s+(at |\.\.\. \d+ )/.test(line);
+
+/** Its last line that says something; or, whatever it said after that, the one that tells of a full disk. */
 function endOf({ exitCode, message = '' }: Terminated): string {
   const lines = message.trim().split('\n');
-  const telling = lines.findLast((line) => line.includes('No space left on device')) ?? lines.at(-1);
+  const telling = lines.findLast((line) => tellsOfFullDisk(line)) ?? lines.findLast((line) => !isFrame(line));
   return `exit code ${exitCode}: ${telling?.slice(0, 300) ?? ''}`;
 }
 
@@ -225,7 +231,11 @@ function hindranceOf(
   if (ended) {
     const words = `${waiting?.reason ?? 'ended'} (${endOf(ended)})`;
     const runsSinceMs = running ? timeOf(running.startedAt) : null;
-    return { ...because('ContainerFailing', words, since), runsSinceMs };
+    return {
+      ...because('ContainerFailing', words, since),
+      runsSinceMs,
+      ...(tellsOfFullDisk(ended.message) && { lacksRoom: true }),
+    };
   }
   if (waiting?.reason === undefined || isBeginning(waiting.reason)) return null;
   return because('ContainerFailing', `${waiting.reason}: ${waiting.message ?? ''}`, since);

@@ -1,4 +1,4 @@
-import { fieldOf, lateReplicas, type NodeFact, shortId, slotCount } from '../said.ts';
+import { fieldOf, lateReplicas, type NodeFact, roomOf, shortId, slotCount } from '../said.ts';
 
 /** What a server says that is in no Redis Cluster: one of a primary and its replicas. Pure. */
 
@@ -49,6 +49,7 @@ export function serverFact(info: string): NodeFact {
     of: isPrimary ? null : (follows ?? ''),
     ...{ isLinked, isElectable: false, follows, moving: [], reaches: [], lost: [] },
     ...lateReplicas(info),
+    ...roomOf(info),
     slots: isPrimary ? [[0, slotCount - 1]] : [],
     copy: {
       history,

@@ -380,7 +380,7 @@ spec:
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
                           hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating,
-                          ClaimPending, Unschedulable, ImagePull, ContainerFailing, PodFailed,
+                          ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed,
                           CertificateExpiring or CertificateMissing). Returned: it began with the data of a
                           deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of
                           its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or
