@@ -14,4 +14,4 @@ ENV PATH=/usr/local/bin NODE_COMPILE_CACHE=/app/compiled NODE_COMPILE_CACHE_PORT
 # The argument is services/NAME/main.ts: of the watcher, the worker, the observer, or the operator, which is all three.
 # libs/service/runtime.ts says why Node is started so.
 ENV MALLOC_ARENA_MAX=1
-ENTRYPOINT ["node", "--max-semi-space-size=16", "--v8-pool-size=1"]
+ENTRYPOINT ["node", "--max-semi-space-size=16"]

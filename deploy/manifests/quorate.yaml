@@ -7620,7 +7620,7 @@ spec:
         - name: operator
           image: "quorate:0.1.0"
           imagePullPolicy: IfNotPresent
-          command: [node, --max-semi-space-size=4, --v8-pool-size=1, /app/services/operator/main.ts]
+          command: [node, --max-semi-space-size=4, /app/services/operator/main.ts]
           env:
             - { name: NODE_COMPILE_CACHE, value: /app/compiled }
             - { name: NODE_COMPILE_CACHE_PORTABLE, value: "1" }

@@ -7,8 +7,6 @@
 export const nodeOptionsOf = (service: string): string[] => [
   // Room for young garbage, in MiB. V8 keeps three times as much, so the operator, which is there to be small, takes less.
   `--max-semi-space-size=${service === 'operator' ? 4 : 16}`,
-  // V8 would collect with four threads beside the one that works, and leave that one no core meanwhile.
-  '--v8-pool-size=1',
 ];
 
 /** With an arena for each thread, glibc keeps what V8's compilers have freed (mallopt(3)). */

@@ -54,7 +54,7 @@ spec:
   {{- $image := .root.Values.image }}
   {{- include "quorate.image" (merge (dict "tag" ($image.tag | default .root.Chart.AppVersion)) $image) | nindent 2 }}
   {{- /* libs/service/runtime.ts says why. */}}
-  command: [node, --max-semi-space-size={{ if eq .service "operator" }}4{{ else }}16{{ end }}, --v8-pool-size=1, /app/services/{{ .service }}/main.ts]
+  command: [node, --max-semi-space-size={{ if eq .service "operator" }}4{{ else }}16{{ end }}, /app/services/{{ .service }}/main.ts]
   env:
     {{- /* As in the Dockerfile. An image that was made of `npm run image` without Docker has no environment. */}}
     - { name: NODE_COMPILE_CACHE, value: /app/compiled }
