@@ -124,7 +124,14 @@ test('where the member breaks off, nothing is left that looks whole', async () =
 });
 
 test('where the store fails in the middle, its error is told, and not that the copying has ended', async () => {
-  const endless = copyOf(() => new Readable({ read() { this.push(Buffer.alloc(1024)); } }));
+  const endless = copyOf(
+    () =>
+      new Readable({
+        read() {
+          this.push(Buffer.alloc(1024));
+        },
+      }),
+  );
   const full: Store = {
     ...folderStore(join(folder, 'full')),
     async write(_name, source) {
