@@ -155,6 +155,7 @@ describe('the values of the chart', () => {
       (container?.env ?? []).map(({ name, value, valueFrom }) => [name, value ?? valueFrom?.secretKeyRef]),
     );
     assert.deepEqual(environment, {
+      ...{ NODE_COMPILE_CACHE: '/app/compiled', NODE_COMPILE_CACHE_PORTABLE: '1', MALLOC_ARENA_MAX: '1' },
       ...{
         LOG_LEVEL: 'info',
         QUORATE_KUBE: 'local',
