@@ -19,11 +19,17 @@ export const tlsFolder = '/etc/kafka-tls';
 export const tlsPair = `${dataFolder}/tls.pem`;
 
 /**
+ * How long a member that starts waits for the controller that leads, before it ends. One that votes waits for a majority, and would miss
+ * it if it ended meanwhile. A broker alone has been seen to wait for ever beside a leader that all others had found, so it tries anew.
+ */
+const patienceMs = { voter: 86_400_000, broker: 120_000 };
+
+/**
  * `listening`: what its configuration says of what it is, and how it listens. The arguments: the member's number and host, the id of the cluster, the
  * controllers that it is to find, and those that begin the cluster, if it is one of them. Only an empty volume is formatted, and beside
  * its place until that is done: so it never happens twice.
  */
-export const beginWith = (listening: string[]): string => String.raw`set -eu
+export const beginWith = (listening: string[], canVote: boolean): string => String.raw`set -eu
 umask 077
 cd ${dataFolder}
 number=$1 host=$2 cluster=$3 peers=$4 founders=$5
@@ -32,9 +38,8 @@ ${refuseEmpty('log')}
 
 [ ! -e ${tlsFolder}/tls.key ] || cat ${tlsFolder}/tls.key ${tlsFolder}/tls.crt >${tlsPair}
 ${readZone}
-# Without a majority a member waits for the others. By default it would end after a minute, and miss them again.
 cat >server.properties <<CFG
-initial.broker.registration.timeout.ms=86400000
+initial.broker.registration.timeout.ms=${canVote ? patienceMs.voter : patienceMs.broker}
 $SETTINGS
 node.id=$number
 controller.quorum.bootstrap.servers=$peers

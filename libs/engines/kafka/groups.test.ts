@@ -37,6 +37,15 @@ test('a change of the pods of controllers restarts no broker', async () => {
   assert.equal(changed.length, 1);
 });
 
+test('a broker alone that finds no leader starts anew; whoever votes waits for the others', async () => {
+  const { pods } = await begun({ members: 1, controllers: { members: 1 } });
+  const patience = pods().map(({ metadata, spec }) => [
+    metadata.labels?.[labels.group],
+    /registration\.timeout\.ms=(\d+)/.exec(JSON.stringify(spec))?.[1],
+  ]);
+  assert.deepEqual(Object.fromEntries(patience), { controller: '86400000', broker: '120000' });
+});
+
 test('a member stays in its group, whatever label somebody gives it', async () => {
   const { settle, pods, groups } = await begun({ members: 1, controllers: { members: 1 } });
   for (const { metadata } of pods()) Object.assign(metadata.labels ?? {}, { [labels.group]: 'broker' });

@@ -89,7 +89,7 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
       ...[
         'sh',
         '-c',
-        beginWith(listeningWith(template, takenBy(template))),
+        beginWith(listeningWith(template, takenBy(template)), group !== groups.broker),
         'kafka',
         String(number),
         memberHost(cluster, number),
