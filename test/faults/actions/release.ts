@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { until } from '../../wait.ts';
-import { type Entry, readJournal, readStrike } from '../hook/journal.ts';
+import { type Entry, readJournal, readStrike, spendStrike } from '../hook/journal.ts';
 import { action } from '../vocabulary.ts';
 
 /**
@@ -14,6 +14,12 @@ export const release = action(
     mayBeNone: z.boolean().default(false),
   }),
   async ({ lane, struck, isUndisturbed, writes }, { scenario, mayBeNone }) => {
+    // A worker that is struck from now on would stay down for the rest of the case.
+    const isCalledOff = spendStrike(lane.hookFolder);
+    if (!isCalledOff)
+      await until('the strike is noted', () =>
+        readJournal(lane.hookFolder).some(({ is }) => is === 'struck'),
+      );
     const entries = readJournal(lane.hookFolder);
     if (isUndisturbed) writes.set(scenario, writesOf(entries));
     const strike = entries.find((entry) => entry.is === 'struck');

@@ -24,12 +24,25 @@ export interface Strike {
 
 const journalPath = (folder: string) => join(folder, 'journal');
 const strikePath = (folder: string) => join(folder, 'strike');
+const spentPath = (folder: string) => join(folder, 'spent');
 
 /** Begins a new journal, with a strike or none. */
 export function beginJournal(folder: string, strike: Strike | undefined): void {
   rmSync(strikePath(folder), { force: true });
   writeFileSync(journalPath(folder), '');
+  rmSync(spentPath(folder), { force: true });
   if (strike) writeFileSync(strikePath(folder), JSON.stringify(strike));
+}
+
+/** Whether the caller is the first to ask. A strike hits one worker, or the runner calls it off: never both. */
+export function spendStrike(folder: string): boolean {
+  try {
+    writeFileSync(spentPath(folder), '', { flag: 'wx' });
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+    throw error;
+  }
 }
 
 export function note(folder: string, entry: Entry): void {

@@ -1,7 +1,15 @@
 import { subscribe } from 'node:diagnostics_channel';
 import type { ClientHttp2Stream, IncomingHttpHeaders } from 'node:http2';
 import type { HookOptions } from './hook.ts';
-import { countWrites, type Entry, note, readJournal, readStrike, type Strike } from './journal.ts';
+import {
+  countWrites,
+  type Entry,
+  note,
+  readJournal,
+  readStrike,
+  type Strike,
+  spendStrike,
+} from './journal.ts';
 
 /** What undici tells of a request on its diagnostics channels. */
 interface HttpRequest {
@@ -23,11 +31,12 @@ export function followWrites({ folder, worker }: Pick<HookOptions, 'folder' | 'w
 
   const strikeAt = (number: number, moment: Strike['moment']) => {
     const strike = readStrike(folder);
-    const entries = readJournal(folder);
-    if (strike?.moment !== moment || entries.some(({ is }) => is === 'struck')) return;
-    const upToIt = entries.filter(({ is }) => is === 'sent').slice(0, number);
+    if (strike?.moment !== moment) return;
+    const upToIt = readJournal(folder)
+      .filter(({ is }) => is === 'sent')
+      .slice(0, number);
     const isCounted = strike.of === undefined || describes(upToIt.at(-1), strike.of);
-    if (!isCounted || countWrites(upToIt, strike.of).counted !== strike.nth) return;
+    if (!isCounted || countWrites(upToIt, strike.of).counted !== strike.nth || !spendStrike(folder)) return;
     note(folder, { is: 'struck', number, worker });
     process.kill(process.pid, strike.do === 'kill' ? 'SIGKILL' : 'SIGSTOP');
   };

@@ -61,11 +61,8 @@ function striking(steps: Phrase[], strike: object): Phrase[] {
     if (phrase.word !== 'settle' || scenario === undefined) return [phrase];
     const ended = { scenario };
     scenario = undefined;
-    return [
-      phrase,
-      { word: 'release', given: { ...ended, mayBeNone: true } },
-      phrase,
-      { word: 'sameEnd', given: ended },
-    ];
+    // Clients do not wait for the last writes of a scenario, and those are struck too.
+    const atEnd = [phrase, { word: 'sameEnd', given: ended }];
+    return [...atEnd, { word: 'release', given: { ...ended, mayBeNone: true } }, ...atEnd];
   });
 }
