@@ -17,7 +17,7 @@ if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end
 redis.call('DEL', KEYS[2])
 return 1`;
 
-export interface Watched {
+export interface Surroundings {
   /** The outage of a Redis that answers, and refuses. */
   refused: Outage;
   stopping: AbortSignal;
@@ -27,21 +27,21 @@ export interface Watched {
 
 /** Waits after every error of Redis, and says when one that has refused does so no more. */
 export class PatientWorker extends Worker<TaskData, Outcome> {
-  readonly #watched: Watched;
+  readonly #around: Surroundings;
 
   constructor(
     name: string,
     process: (job: Job<TaskData, Outcome>) => Promise<Outcome>,
     options: BullOptions,
-    watched: Watched,
+    around: Surroundings,
   ) {
     super(name, process, options);
-    this.#watched = watched;
+    this.#around = around;
   }
 
   /** After a refusal BullMQ would ask again at once. To it, a Redis that refuses is an empty queue. */
   protected override async moveToActive(token: string, name?: string): Promise<Job<TaskData, Outcome>> {
-    const { refused } = this.#watched;
+    const { refused } = this.#around;
     try {
       const [job, isDrained] = await Promise.all([super.moveToActive(token, name), this.#unmark()]);
       // To be handed no task tells BullMQ to wait for the next marker.
@@ -60,13 +60,13 @@ export class PatientWorker extends Worker<TaskData, Outcome> {
   async #unmark(): Promise<boolean> {
     // Behind BullMQ's request, and still in the same write.
     await new Promise((resolve) => process.nextTick(resolve));
-    const { redis } = this.#watched;
+    const { redis } = this.#around;
     return (await redis.eval(unmark, 2, this.toKey('wait'), this.toKey('marker')).catch(() => 0)) === 1;
   }
 
   /** Ends early at `close`. BullMQ asks for no certain delay where it waits for tasks and that fails. */
   override delay(delayMs = retryDelayMs): Promise<void> {
-    return wait(delayMs, this.#watched.stopping);
+    return wait(delayMs, this.#around.stopping);
   }
 }
 

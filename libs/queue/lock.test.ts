@@ -69,6 +69,14 @@ test('a renewal that fails is tried again, and the lock holds', async (t) => {
   time.restore();
 });
 
+test('a lock that was taken long before its run begins is renewed at once', async (t) => {
+  const time = atTime(t);
+  const lock = holdLock(1000, time.startMs - 600, async () => 'renewed');
+  await time.pass(2000);
+  lock.check();
+  time.restore();
+});
+
 test('a process that stood still knows it before its timer does', (t) => {
   const time = atTime(t);
   const lock = holdLock(1000, time.startMs, unanswered);

@@ -36,14 +36,14 @@ export function holdLock(durationMs: number, takenAtMs: number, renew: () => Pro
   const abortIfLate = () => {
     if (leftMs() <= 0) abort('the lock was not renewed in time');
   };
-  const wind = () => {
-    timer = setTimeout(tend, Math.ceil(Math.max(0, Math.min(durationMs / 4, leftMs()))));
+  const tendAfter = (delayMs: number) => {
+    timer = setTimeout(tend, Math.ceil(Math.max(0, Math.min(delayMs, leftMs()))));
   };
 
   async function tend(): Promise<void> {
     abortIfLate();
     if (isStopped) return;
-    wind();
+    tendAfter(durationMs / 4);
     // Requests wait for a Redis that is away, and would pile up.
     if (isRenewing) return;
     isRenewing = true;
@@ -54,7 +54,7 @@ export function holdLock(durationMs: number, takenAtMs: number, renew: () => Pro
     else if (renewal === 'lost' && !isStopped) abort('the lock was lost');
   }
 
-  wind();
+  tendAfter(takenAtMs + durationMs / 4 - performance.now());
   return {
     signal: controller.signal,
     abort,
