@@ -145,6 +145,10 @@ export const decisionSchema = z
         'The spec that was planned for, with its defaults and with secrets hidden. Where the schema refuses it, it is as it stands in the resource. `null`, if there is no resource.',
       ),
     facts: z.unknown().describe('What the pass saw, with secrets hidden: the same plan follows from it.'),
+    cut: z
+      .literal(true)
+      .optional()
+      .describe('It was larger than the bus takes, so spec and facts are `null`. It cannot be replayed.'),
     nowMs: z.number().describe('The time that the plan was given, in milliseconds since 1970.'),
     plan: plan.optional().describe('What was decided; absent where the pass ended before.'),
     steps: z.array(stepRecord).describe('What came of the steps of the plan, in order.'),

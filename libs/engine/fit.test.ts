@@ -22,6 +22,13 @@ test('a spec that is too deep or too long is told by the field', () => {
   assert.match(whyUnfit(long) ?? '', /^spec\.pod\.labels makes the spec 700\d\d bytes long/);
 });
 
+test('a field whose name is too long is told by the beginning of it', () => {
+  for (const value of ['x', nested(101)]) {
+    const why = whyUnfit({ config: { ['x'.repeat(1_200_000)]: value } }) ?? '';
+    assert.match(why.slice(0, 200), /^spec\.config\.x{100}… (makes the spec|is nested)/);
+  }
+});
+
 test('depth is counted through lists, too', () => {
   assert.equal(isTooDeep([[[1]]], 3), false);
   assert.equal(isTooDeep([[[[1]]]], 3), true);

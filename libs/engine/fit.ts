@@ -30,7 +30,7 @@ function deepField(json: unknown, levels: number): string | undefined {
   for (let at = open.pop(); at !== undefined; at = open.pop()) {
     const { value, level, path } = at;
     if (typeof value !== 'object' || value === null) continue;
-    if (level === levels) return path.join('.');
+    if (level === levels) return pathText(path);
     for (const [field, inner] of Object.entries(value))
       open.push({ value: inner, level: level + 1, path: path.length < 3 ? [...path, field] : path });
   }
@@ -47,5 +47,9 @@ function largestField(spec: unknown): string {
     path.push(largest[0]);
     value = largest[1];
   }
-  return path.join('.');
+  return pathText(path);
 }
+
+/** The name of a field may itself be what is too long. */
+const pathText = (path: readonly string[]): string =>
+  path.map((field) => (field.length > 100 ? `${field.slice(0, 100).toWellFormed()}…` : field)).join('.');

@@ -71,6 +71,9 @@ test('a record replays as it was: planned, refused, deleting, gone', () => {
   assert.deepEqual(reasons, ['Missing', 'InvalidSpec', 'Deleted', 'Deleted']);
   for (const record of records) assert.deepEqual(replay(planner, record), { outcome: 'equal' });
 });
+assert.deepEqual(replay(planner, { ...recorded(), spec: null, facts: null, cut: true }), {
+  outcome: 'undecided',
+});
 
 test('an engine that decides differently is shown by what differs, and by nothing else', () => {
   const changed: Planner = {

@@ -8,7 +8,7 @@ import { type Difference, differencesOf } from './difference.ts';
 export type Replayed =
   | { outcome: 'equal' }
   | { outcome: 'different'; differences: Difference[] }
-  /** The pass ended before anything could be decided, so there is nothing to compare. */
+  /** The pass ended before anything could be decided, or its record was cut, so there is nothing to compare. */
   | { outcome: 'undecided' };
 
 /**
@@ -17,7 +17,7 @@ export type Replayed =
  */
 export function replay(planner: Planner, decision: Decision): Replayed {
   const { spec, facts, nowMs, resource, plan: recorded } = decision;
-  if (recorded === undefined && !hasFailedToPlan(decision)) return { outcome: 'undecided' };
+  if (decision.cut || (recorded === undefined && !hasFailedToPlan(decision))) return { outcome: 'undecided' };
   let replayed: Plan;
   try {
     const given = {

@@ -65,6 +65,27 @@ test('while NATS is away records wait in their order', async () => {
   await outbox.close();
 });
 
+test('a record that is too large is stored without spec and facts, and refused only if that is too large as well', async () => {
+  const stored: Decision[] = [];
+  const publishDecision = async (_kube: string, _key: object, _id: string, record: object) => {
+    if (JSON.stringify(record).length > 1000) throw new QuorateError('BUS_TOO_LARGE', 'over 1000 bytes');
+    stored.push(readDecision(record));
+    return 'stored' as const;
+  };
+  const outbox = openOutbox({ ...bus(), publishDecision }, async () => {}, createTestLog());
+  const long = 'x'.repeat(1000);
+  const plan = { reason: 'Well', message: 'all serve', steps: [], status: { conditions: [] } };
+  assert.equal(await outbox.send(key, { ...pass('long facts', 1), facts: { long }, plan }, held), true);
+  assert.equal(
+    await outbox.send(key, { ...pass('long plan', 2), plan: { ...plan, message: long } }, held),
+    true,
+  );
+  assert.deepEqual(stored, [
+    { ...pass('long facts', 1), sequence: 1, spec: null, facts: null, cut: true, plan },
+  ]);
+  await outbox.close();
+});
+
 test('after the streams were lost the next pass is recorded, though it says the same as the last', async () => {
   const nats = bus();
   const outbox = openOutbox(nats, async () => {}, createTestLog());

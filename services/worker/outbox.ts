@@ -64,6 +64,7 @@ export function openOutbox(
         item.tell(true);
         return;
       } catch (error) {
+        if (isError(error, 'BUS_TOO_LARGE') && !item.decision.cut) return deliver(cut(item, error));
         if (!isError(error, 'BUS_UNREACHABLE')) return refuse(item, error);
         away = true;
         // No pass waits while NATS is away, nor those whose records are behind this one.
@@ -72,6 +73,15 @@ export function openOutbox(
       }
     }
     waiting.unshift(item);
+  }
+
+  /** The status follows from records alone, and needs neither spec nor facts. */
+  function cut({ decision, ...item }: Item, error: unknown): Item {
+    log.warn(
+      { decision: decision.id, key: decision.key, reason: messageOf(error) },
+      'a decision is recorded without its facts',
+    );
+    return { ...item, decision: { ...decision, spec: null, facts: null, cut: true } };
   }
 
   /** No retry changes that, and no other pass would be recorded either. */

@@ -42,7 +42,7 @@ test('a report tells what differs, by which version, and how many there are of e
     '      replayed  none',
     '2026-01-01T00:00:06.000Z  sixth-pa  ScaleOut              different: etcd 2 decided, this is etcd 3',
     ...['    steps', '      recorded  addMember a-3', '      replayed  none'],
-    '5 passes replayed: 2 equal, 2 different, 1 that ended before anything was decided',
+    '5 passes replayed: 2 equal, 2 different, 1 with nothing to compare',
   ]);
 });
 

@@ -16,7 +16,7 @@ export function resultLines({ decision, replayed, presentVersion }: Result, pain
   const outcomes = {
     equal: paint('green', 'equal'),
     different: paint('red', 'different') + by,
-    undecided: paint('dim', 'nothing was decided'),
+    undecided: paint('dim', 'nothing to compare'),
   };
   const head = `${time}  ${id.slice(0, 8)}  ${situation.padEnd(20)}  ${outcomes[replayed.outcome]}`;
   return [
@@ -69,9 +69,7 @@ export function reportLines(results: readonly Result[], paint: Paint): string[] 
   const counts = [
     paint('green', `${of('equal').length} equal`),
     ...(of('different').length > 0 ? [paint('red', `${of('different').length} different`)] : []),
-    ...(of('undecided').length > 0
-      ? [`${of('undecided').length} that ended before anything was decided`]
-      : []),
+    ...(of('undecided').length > 0 ? [`${of('undecided').length} with nothing to compare`] : []),
   ];
   return [
     ...of('different').flatMap((result) => resultLines(result, paint)),

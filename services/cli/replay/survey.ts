@@ -44,7 +44,7 @@ export function surveyLines({ keys, counts, differences }: Survey, paint: Paint)
   const outcomes = [
     paint('green', `${equal} equal`),
     ...(different > 0 ? [paint('red', `${different} different`)] : []),
-    ...(undecided > 0 ? [`${undecided} that ended before anything was decided`] : []),
+    ...(undecided > 0 ? [`${undecided} with nothing to compare`] : []),
   ];
   return [
     ...[...differences.values()].flatMap(({ first, count, keys: whose }) => [
