@@ -19,12 +19,13 @@ const { stage, watched } = seen;
 const quota = 16_000_000;
 const keys = Array.from({ length: 40 }, (_, number) => `fill/${number}`);
 
-/** Runs a command that a condition tells people, as they do. Answers what it prints. */
-async function run(command: string): Promise<string> {
+/** Runs the commands that a condition tells people, as they do. */
+async function follow(message: string): Promise<void> {
+  const [command = ''] = /kubectl exec .* compact .* alarm disarm/.exec(message) ?? [];
   const path = [dirname(process.env['KUBECTL'] ?? ''), process.env['PATH']].join(':');
   const env = { ...process.env, KUBECONFIG: stage.kubeconfigPath, PATH: path };
   const { stdout } = await promisify(execFile)('/bin/sh', ['-ec', command], { env });
-  return stdout;
+  assert.match(stdout, /compacted revision/);
 }
 
 test('a full store is told, and heals by itself once most of it is deleted, or it may be larger', async (t) => {
@@ -72,18 +73,9 @@ test('a full store is told, and heals by itself once most of it is deleted, or i
   await onFirst(async (client) => {
     for (const key of keys) await client.delete(key);
   });
-  const advice = conditionOf(watched.resource('full'), 'Degraded')?.message ?? '';
-  const [commands = '', last = ''] = /kubectl exec .* compact .* && (.* alarm disarm)/.exec(advice) ?? [];
-  assert.match(await run(commands), /compacted revision/);
-  assert.match(advice, /run the last one again/);
-  let againAtMs = performance.now() + 20_000;
+  await follow(conditionOf(watched.resource('full'), 'Degraded')?.message ?? '');
   // The person may have taken the alarm back before anybody has looked. Then the next large value raises it again.
   const isDefragmented = async () => {
-    // As advised, for a member that was late with its compaction.
-    if (performance.now() > againAtMs) {
-      await run(last);
-      againAtMs = performance.now() + 60_000;
-    }
     await onFirst((client) => client.put('large', 'x'.repeat(500_000))).catch((error: unknown) => {
       if (!(error instanceof QuorateError)) throw error;
     });

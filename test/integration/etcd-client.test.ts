@@ -308,8 +308,10 @@ test('a full database is an alarm of its member, which stays ready and refuses w
   await client.defragment();
   const { dbSizeBytes, dbSizeInUseBytes } = await client.status();
   assert.ok(dbSizeInUseBytes > 50_000 && dbSizeInUseBytes <= dbSizeBytes);
-  await client.disarmNoSpace(memberId);
+  await client.setNoSpace(memberId, false);
   assert.deepEqual((await client.status()).alarms, []);
+  await client.setNoSpace(memberId, true);
+  assert.deepEqual((await client.status()).alarms, alarms);
 });
 
 test('one that asks for users tells how it is all the same, and that it does', async (t) => {

@@ -63,7 +63,7 @@ function full(world: World): Said {
   const { etcdctl } = commandsOf(world);
   const revision = `$(${etcdctl} endpoint status -w fields | grep Revision | tr -dc 0-9)`;
   // etcd counts what a compaction has freed only when it writes next, e.g. that there is no alarm. If there still is no room, the
-  // next write of a client raises it again. A member that ends its compaction later than that has not counted it, and writes no more.
+  // next write of a client raises it again.
   const commands = `${etcdctl} compact --physical ${revision} && ${etcdctl} alarm disarm`;
   const forget = `delete keys that nobody needs, and forget old revisions: ${commands}`;
   const room = hasHiddenQuota(world)
@@ -77,7 +77,7 @@ function full(world: World): Said {
   return {
     problem:
       'its database has reached its quota (alarm NOSPACE), so etcd reads and deletes, but writes no more',
-    action: `${room}. Once less than ${share * 100} % of the quota is in use, Quorate makes the files smaller, and clients may write again${version}. If nothing happens for a minute after the commands, run the last one again`,
+    action: `${room}. Once less than ${share * 100} % of the quota is in use, Quorate makes the files smaller, and clients may write again${version}`,
   };
 }
 

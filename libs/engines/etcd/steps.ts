@@ -2,7 +2,7 @@ import type { StepAction } from '../../engine/contract.ts';
 import { sharedSteps } from '../../members/steps/table.ts';
 import type { Connect } from './client/client.ts';
 import { etcdRules } from './rules.ts';
-import { defragment, disarm } from './steps/database.ts';
+import { defragment, disarm, recount } from './steps/database.ts';
 import { withEvidence } from './steps/evidence.ts';
 import { addMember, moveLeader, promoteMember, removeMember, updateMember } from './steps/membership.ts';
 
@@ -23,5 +23,6 @@ export function etcdSteps(connect: Connect): Record<string, StepAction> {
     moveLeader: moveLeader(connect),
     defragment: defragment(connect),
     disarm: disarm(connect),
+    recount: recount(connect),
   };
 }

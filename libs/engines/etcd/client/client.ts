@@ -76,8 +76,8 @@ export interface EtcdClient {
    * for 250 MB of data. It goes on when nobody waits for the answer any more (ETCD_TIMEOUT), and leads on where it does.
    */
   defragment(): Promise<void>;
-  /** Takes back the alarm that the database of this member is full. Where it still is, the next write raises it again. */
-  disarmNoSpace(memberId: string): Promise<void>;
+  /** Raises the alarm that the database of this member is full, or takes it back. If it still is, the next write raises it again. */
+  setNoSpace(memberId: string, isRaised: boolean): Promise<void>;
   put(key: string, value: string): Promise<void>;
   /** Takes away one key, if it is there. */
   delete(key: string): Promise<void>;
@@ -214,8 +214,9 @@ export function connectEtcd(
     async defragment() {
       await call('Maintenance', 'Defragment', {});
     },
-    async disarmNoSpace(memberId) {
-      const request = { action: 'DEACTIVATE', memberId: fromHexId(memberId), alarm: 'NOSPACE' };
+    async setNoSpace(memberId, isRaised) {
+      const action = isRaised ? 'ACTIVATE' : 'DEACTIVATE';
+      const request = { action, memberId: fromHexId(memberId), alarm: 'NOSPACE' };
       await call('Maintenance', 'Alarm', request, requireLeader);
     },
     async put(key, value) {

@@ -250,9 +250,9 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
         violations.push(...databases.defragment(member, rest, member.data.id === leaderId));
         throw toEtcdError({ code: 4, details: '' }, { name: 'defragment', endpoint, connected: true });
       },
-      async disarmNoSpace(memberId) {
+      async setNoSpace(memberId, isRaised) {
         quorum();
-        databases.full = databases.full.filter((id) => id !== memberId);
+        databases.full = databases.full.filter((id) => id !== memberId).concat(isRaised ? memberId : []);
       },
       ...{ put: others, delete: others, get: others, range: others },
       close: () => undefined,

@@ -14,7 +14,10 @@ function planWith(sizes: number[], { inUse = small, alarm = true, ...sketch }: A
     members: Object.fromEntries(
       Object.entries(answers).map(([name, answer], index) => {
         if (!answer.status.ok) return [name, answer];
-        const database: DatabaseFile = { sizeBytes: sizes[index] ?? 0, inUseBytes: inUse };
+        const database: DatabaseFile = {
+          sizeBytes: sizes[index] ?? 0,
+          inUseBytes: [inUse].flat()[index] ?? Number(inUse),
+        };
         const value = {
           ...answer.status.value,
           ...(alarm
@@ -28,7 +31,7 @@ function planWith(sizes: number[], { inUse = small, alarm = true, ...sketch }: A
   return planFor({ ...sketch, members, facts });
 }
 
-type Asked = Omit<WorldSketch, 'facts'> & { inUse?: number; alarm?: boolean };
+type Asked = Omit<WorldSketch, 'facts'> & { inUse?: number | number[]; alarm?: boolean };
 
 test('members defragment one at a time, the leader last, after it has handed over', () => {
   for (const alarm of [true, false]) {
@@ -48,6 +51,11 @@ test('the alarm is taken back when every database has room', () => {
   });
   const raised = { inUse: large, spec: { config: { 'quota-backend-bytes': 2 * quota } } };
   assert.equal(planWith([large, large, large], raised).steps[0]?.step, 'disarm');
+});
+
+test('a member that counts less as free than another is made to count again, and only then defragments', () => {
+  const plan = planWith([large, large, large], { inUse: [small, large, small] });
+  assert.deepEqual([plan.reason, plan.about, stepsOf(plan)], ['RoomUncounted', ['example-2'], ['recount']]);
 });
 
 test('nobody defragments in vain, or while a member is away, or with an etcd that could lose data by it', () => {

@@ -2,7 +2,7 @@ import type { Step } from '../../../engine/contract.ts';
 import { recordNotes } from '../../../members/steps/plan.ts';
 import type { Decided } from '../../../members/world.ts';
 import { isLarge, isNearlyFull, mayDefragment, mostInUse, notShrunk, quotaOf } from '../database.ts';
-import { defragment, disarm, moveLeader } from '../steps/plan.ts';
+import { defragment, disarm, moveLeader, recount } from '../steps/plan.ts';
 import type { Member } from '../view.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
 
@@ -51,6 +51,24 @@ export const databaseShrunk: Situation<QuorateWorld> = {
   },
 };
 
+/** What there is to know while a database has reached its quota, and nothing worse has happened. */
+function fullness(world: QuorateWorld) {
+  const { voters } = world.membership;
+  const alarms = voters.flatMap((member) => statusOf(world, member)?.alarms ?? []);
+  const ids = [...new Set(alarms.flatMap(({ kind, memberId }) => (kind === 'NOSPACE' ? memberId : [])))];
+  const quota = quotaOf(world);
+  if (ids.length === 0 || quota === undefined || alarms.some(({ kind }) => kind === 'CORRUPT'))
+    return undefined;
+  const fileOf = (member: Member) =>
+    statusOf(world, member)?.database ?? { sizeBytes: quota, inUseBytes: quota };
+  return {
+    /** Of the members whose alarms stand. */
+    ids: ids.sort(),
+    large: voters.filter((member) => isNearlyFull(fileOf(member).sizeBytes, quota)),
+    isMuchFree: (member: Member) => fileOf(member).inUseBytes < quota * mostInUse(member.runs ?? ''),
+  };
+}
+
 /**
  * Some database has reached its quota, and there is room again, or can be made. etcd itself never takes the alarm back. Nobody can
  * write meanwhile, so this is done in a cluster of any size.
@@ -58,27 +76,32 @@ export const databaseShrunk: Situation<QuorateWorld> = {
 export const databaseFull: Situation<QuorateWorld> = {
   reason: 'DatabaseFull',
   decide(world) {
-    const { membership } = world;
-    const said = membership.voters.flatMap((member) => statusOf(world, member) ?? []);
-    const alarms = said.flatMap((status) => status.alarms);
-    const full = [...new Set(alarms.flatMap(({ kind, memberId }) => (kind === 'NOSPACE' ? memberId : [])))];
-    const quota = quotaOf(world);
-    if (full.length === 0 || quota === undefined || alarms.some(({ kind }) => kind === 'CORRUPT'))
-      return undefined;
-    const large = membership.voters.filter((member) =>
-      isNearlyFull(statusOf(world, member)?.database?.sizeBytes ?? quota, quota),
-    );
-    if (large.length === 0) {
+    const full = fullness(world);
+    if (!full) return undefined;
+    if (full.large.length === 0) {
       const why = 'every database has room again, so clients may write';
-      return { message: why, steps: [disarm(membership, full.sort(), why)], requeueAfterMs: 100 };
+      return { message: why, steps: [disarm(world.membership, full.ids, why)], requeueAfterMs: 100 };
     }
-    const isWorth = (member: Member) => {
-      const { inUseBytes = quota } = statusOf(world, member)?.database ?? {};
-      return inUseBytes < quota * mostInUse(member.runs ?? '');
-    };
-    return large.every(isWorth)
-      ? defragmented(world, large, 'it is full, and much of it is free')
+    return full.large.every(full.isMuchFree)
+      ? defragmented(world, full.large, 'it is full, and much of it is free')
       : undefined;
+  },
+};
+
+/**
+ * All members have the same keys, yet some count much as free and others do not. etcd counts what a compaction has freed only when
+ * it writes next, and a full one writes no more. So one that was late with its compaction would look full for good.
+ */
+export const roomUncounted: Situation<QuorateWorld> = {
+  reason: 'RoomUncounted',
+  decide(world) {
+    const full = fullness(world);
+    const [id] = full?.ids ?? [];
+    if (!full || !id || !world.membership.voters.some(full.isMuchFree)) return undefined;
+    const about = full.large.filter((member) => !full.isMuchFree(member)).map(({ name }) => name);
+    if (about.length === 0) return undefined;
+    const why = `${about.join(', ')}: may have more room than is counted, as others have; a write makes etcd count again`;
+    return { message: why, about, steps: [recount(world.membership, id, why)], requeueAfterMs: 15_000 };
   },
 };
 

@@ -2,7 +2,7 @@ import { replaced } from '../behind.ts';
 import { health, mayRemove } from '../quorum.ts';
 import type { Member } from '../view.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
-import { databaseFragmented, databaseFull, databaseShrunk } from './database.ts';
+import { databaseFragmented, databaseFull, databaseShrunk, roomUncounted } from './database.ts';
 import { quorumRule, removal, troubleOf } from './members.ts';
 import { newcomer } from './newcomer.ts';
 import { upgrade, upgradeWaits } from './upgrade.ts';
@@ -82,5 +82,5 @@ const healthy: SizeSituation = {
 export const size: SizeSituation[] = [
   ...[scaleIn, scaleOut, databaseShrunk, databaseFull],
   ...[...upgradeWaits, unhealthy, ...upgrade],
-  ...[databaseFragmented, healthy],
+  ...[roomUncounted, databaseFragmented, healthy],
 ];

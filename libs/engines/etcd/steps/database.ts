@@ -21,6 +21,12 @@ export interface Disarm {
   endpoints: string[];
 }
 
+export interface Recount {
+  /** The id of a member whose alarm stands. */
+  id: string;
+  endpoints: string[];
+}
+
 /** A pass does not wait for longer; the member goes on, and answers again when it is done. */
 const timeoutMs = 5000;
 
@@ -65,7 +71,22 @@ export const disarm =
   (connect: Connect): StepAction =>
   async ({ members, endpoints }: Disarm, { signal }): Promise<StepOutcome> => {
     const outcome = await firstQuorate(connect, endpoints, signal, async (client): Promise<StepOutcome> => {
-      for (const id of members) await client.disarmNoSpace(id);
+      for (const id of members) await client.setNoSpace(id, false);
+      return { outcome: 'done' };
+    });
+    return outcome ?? noQuorum;
+  };
+
+/** Takes an alarm back and raises it again: two writes that a full etcd takes, and that leave all as it was. */
+export const recount =
+  (connect: Connect): StepAction =>
+  async ({ id, endpoints }: Recount, { signal }): Promise<StepOutcome> => {
+    const outcome = await firstQuorate(connect, endpoints, signal, async (client): Promise<StepOutcome> => {
+      const { alarms } = await client.status();
+      if (!alarms.some(({ kind, memberId }) => kind === 'NOSPACE' && memberId === id))
+        return { outcome: 'moved', detail: 'the alarm is gone' };
+      await client.setNoSpace(id, false);
+      await client.setNoSpace(id, true);
       return { outcome: 'done' };
     });
     return outcome ?? noQuorum;

@@ -4,7 +4,7 @@ import { restartAs as restartPodAs } from '../../../members/steps/plan.ts';
 import type { Behind } from '../behind.ts';
 import { endpointOf, type Member, type Membership, type PodMember, quorumOf } from '../view.ts';
 import type { QuorateWorld } from '../world.ts';
-import type { Defragment, Disarm } from './database.ts';
+import type { Defragment, Disarm, Recount } from './database.ts';
 import type { Unlisted, Voter } from './evidence.ts';
 import type { AddMember, MoveLeader, PromoteMember, RemoveMember, UpdateMember } from './membership.ts';
 
@@ -83,6 +83,12 @@ export function defragment(membership: Membership, member: Member, why: string):
 export function disarm({ endpoints }: Membership, members: string[], why: string): Step {
   const args: Disarm = { members, endpoints };
   return { step: 'disarm', why, args };
+}
+
+/** Makes all members write, by the alarm of this one. */
+export function recount({ endpoints }: Membership, id: string, why: string): Step {
+  const args: Recount = { id, endpoints };
+  return { step: 'recount', why, args };
 }
 
 export function moveLeader(leader: Member, target: Member, why: string): Step {
