@@ -176,6 +176,8 @@ export interface MemberProcess {
    * in `backup` below the data folder. Absent where the engine's `copying.settle` does it all.
    */
   restore?: string[];
+  /** What runs in its container before it is told to end (`preStop`). */
+  beforeEnd?: string[];
   /** How long it may take to end in order, in seconds. */
   endsWithinSeconds?: number;
 }

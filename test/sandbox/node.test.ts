@@ -224,6 +224,22 @@ test('a pod is asked to end, and made to when its grace is over', async () => {
   assert.ok(!isAlive(pid));
 });
 
+test('a hook runs before the process is told to end, also one that fails', async () => {
+  const script = "trap 'cat /tmp/word' TERM; echo on; until [ -e /tmp/end ]; do sleep 0.02; done";
+  const preStop = { exec: { command: ['sh', '-c', 'echo hooked >/tmp/word; exit 1'] } };
+  pod(
+    'hook',
+    { command: ['sh', '-c', script], lifecycle: { preStop } },
+    { terminationGracePeriodSeconds: 60 },
+  );
+  await until('ready', isReady('hook'));
+  await logContains('hook', 'on');
+  store.delete(resourceTypes.pod, 'default', 'hook');
+  await logContains('hook', 'hooked');
+  await run('hook', ['touch', '/tmp/end']);
+  await until('gone', isGone('hook'));
+});
+
 const etcdContainer = (size: number) => ({
   image: 'quay.io/coreos/etcd:v3.2.13',
   env: [

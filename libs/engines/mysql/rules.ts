@@ -122,6 +122,8 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
       // It may not end by itself, and its data survives that.
       terminationGracePeriodSeconds: 10,
     },
+    // A write that comes while it leaves its group is never certified, and it would wait 50 s for that.
+    beforeEnd: ['sh', '-c', `${asked('SET GLOBAL super_read_only = ON')} || :`],
     // It writes all that it has in memory before it ends.
     endsWithinSeconds: 120,
   };

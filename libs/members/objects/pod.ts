@@ -87,7 +87,15 @@ export function memberPod<Spec, Start>(
   const image = template.imageOf(version);
   const restoreAskedAtMs = beginning?.origin.askedAtMs;
   const process = rules.process({ cluster, spec, template, number, name, start, restoreAskedAtMs });
-  const { command, restore, variables: own = [], dataFolder, endsWithinSeconds, ...rest } = process;
+  const {
+    command,
+    restore,
+    variables: own = [],
+    dataFolder,
+    beforeEnd,
+    endsWithinSeconds,
+    ...rest
+  } = process;
   const { secrets = {}, firstStart, takesCommands: _, learnsZone, hasHostNetwork, ...probes } = rest;
   const told = toldVolume(process);
   const data = { name: 'data', mountPath: dataFolder };
@@ -155,6 +163,7 @@ export function memberPod<Spec, Start>(
           })),
           ...(pod.resources && { resources: pod.resources }),
           ...probes,
+          ...(beforeEnd && { lifecycle: { preStop: { exec: { command: beforeEnd } } } }),
           terminationMessagePolicy: 'FallbackToLogsOnError',
           volumeMounts: [
             data,

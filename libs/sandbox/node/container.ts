@@ -215,7 +215,12 @@ export class Container {
     const process = this.#process;
     if (!process) return;
     const timer = setTimeout(() => void process.kill(), graceMs);
-    if (ask && graceMs > 0) await process.terminate();
+    if (ask && graceMs > 0) {
+      const hook = this.#spec.lifecycle?.preStop?.exec;
+      // The container ends whatever becomes of its hook.
+      if (hook && this.joinable) await Promise.allSettled([execOnce(this.joinable, hook.command, graceMs)]);
+      await process.terminate();
+    }
     await process.exited;
     clearTimeout(timer);
   }

@@ -26,6 +26,7 @@ export interface ContainerSpec {
   startupProbe?: ProbeSpec;
   livenessProbe?: ProbeSpec;
   readinessProbe?: ProbeSpec;
+  lifecycle?: { preStop?: { exec?: { command: string[] } } };
   terminationMessagePath?: string;
   terminationMessagePolicy?: 'File' | 'FallbackToLogsOnError';
 }
