@@ -11,3 +11,6 @@ export const nodeOptionsOf = (service: string): string[] => [
 
 /** With an arena for each thread, glibc keeps what V8's compilers have freed (mallopt(3)). */
 export const allocatorSettings = { MALLOC_ARENA_MAX: '1' };
+
+/** Where the image has code that was compiled in advance. */
+export const compiledSettings = { NODE_COMPILE_CACHE: '/app/compiled', NODE_COMPILE_CACHE_PORTABLE: '1' };

@@ -7,7 +7,7 @@ import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { modelFields } from '../../libs/kube/models.ts';
 import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import { settings } from '../../libs/service/config.ts';
-import { allocatorSettings, nodeOptionsOf } from '../../libs/service/runtime.ts';
+import { allocatorSettings, compiledSettings, nodeOptionsOf } from '../../libs/service/runtime.ts';
 import { consoleSettings } from '../../services/console/settings.ts';
 import { watcherSettings } from '../../services/watcher/settings.ts';
 import { workerSettings } from '../../services/worker/settings.ts';
@@ -234,11 +234,7 @@ describe('the chart', () => {
       console: consoleSettings,
     };
     const schema = schemas[container.name as keyof typeof schemas];
-    const ofNode = {
-      NODE_COMPILE_CACHE: '/app/compiled',
-      NODE_COMPILE_CACHE_PORTABLE: '1',
-      ...allocatorSettings,
-    };
+    const ofNode = { ...compiledSettings, ...allocatorSettings };
     const { env: all = [] } = container;
     assert.partialDeepStrictEqual(Object.fromEntries(all.map(({ name, value }) => [name, value])), ofNode);
     const environment = all.filter(({ name }) => name !== 'LOG_LEVEL' && !(name in ofNode));

@@ -7,7 +7,7 @@ import { after, before, type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
 import { services } from '../../deploy/image/app.ts';
 import { user } from '../../deploy/image/system.ts';
-import { allocatorSettings, nodeOptionsOf } from '../../libs/service/runtime.ts';
+import { allocatorSettings, compiledSettings, nodeOptionsOf } from '../../libs/service/runtime.ts';
 import { reply, startScriptedApi, testToken } from '../kube-api.ts';
 import { startNats, startRedis } from '../servers.ts';
 import { createServiceAccount, type ServiceAccount, serviceAccountPath } from '../service-account.ts';
@@ -166,7 +166,7 @@ test('Docker builds it with the same Node, and starts that as the chart does', (
   assert.match(dockerfile, new RegExp(`^USER ${user.id}:${user.id}$`, 'm'));
   const entrypoint = JSON.parse(/^ENTRYPOINT (.*)$/m.exec(dockerfile)?.[1] ?? '');
   assert.deepEqual(entrypoint, ['node', ...nodeOptionsOf('worker')]);
-  for (const [name, value] of Object.entries(allocatorSettings))
-    assert.ok(dockerfile.includes(`ENV ${name}=${value}`));
+  for (const [name, value] of Object.entries({ ...compiledSettings, ...allocatorSettings }))
+    assert.match(dockerfile, RegExp(`^ENV (.* )?${name}=${value}( |$)`, 'm'));
   assert.equal(`v${devDependencies.node}`, process.version, 'tests run with the same');
 });

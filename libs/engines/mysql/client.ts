@@ -48,7 +48,10 @@ const received = `(SELECT received_transaction_set FROM performance_schema.repli
 
 const allOf = `REPLACE(CONCAT_WS(',', NULLIF(@@GLOBAL.gtid_executed, ''), NULLIF(${received}, '')), '\\n', '')`;
 
-/** MySQL tells of a full disk in its log alone. A write to the binary log waits, and says so again every ten minutes. */
+/**
+ * MySQL tells of a full disk in its log alone. A write to the binary log waits, and says so again every ten minutes. The table keeps
+ * 5 MB at most. With 45,000 lines this took 40 ms, and under 1 ms with those of a start.
+ */
 const lacksRoom = `EXISTS (SELECT * FROM performance_schema.error_log WHERE logged > NOW() - INTERVAL 11 MINUTE
   AND prio <> 'Note' AND (data LIKE '%No space left on device%' OR data LIKE '%system error number 28.%'))`;
 
