@@ -11,7 +11,7 @@ import {
   type ResourceType,
   resourceTypes,
 } from './object.ts';
-import { type Labels, pathOf, selectorOf } from './path.ts';
+import { isPossibleName, type Labels, pathOf, selectorOf } from './path.ts';
 import { createRateLimit, type RateLimit } from './rate-limit.ts';
 import { type Asked, openRequests } from './request.ts';
 import { createServedVersions } from './served.ts';
@@ -180,6 +180,8 @@ export function connectKube(options: ConnectOptions): WatchableKube {
     id,
     namespaces,
     async get(type, namespace, name, signal) {
+      // Names come from specs, too.
+      if (!isPossibleName(name)) return undefined;
       const reply = await ask(type, { method: 'GET', at: [namespace, name], signal });
       return isAbsent(reply, name) ? undefined : readObject(type, reply);
     },

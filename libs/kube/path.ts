@@ -15,6 +15,12 @@ export function pathOf(
   return `${root}${scope}/${type.plural}${object}${part}`;
 }
 
+/**
+ * Whether an object could be called so (https://kubernetes.io/docs/concepts/overview/working-with-objects/names/). To ask for
+ * another name is refused, or leads to another path.
+ */
+export const isPossibleName = (name: string): boolean => name.length <= 253 && !/^\.{0,2}$|[/%]/.test(name);
+
 /** Labels that objects must carry, each with a value, or with any where it is `true`. */
 export type Labels = Record<string, string | true>;
 

@@ -342,6 +342,17 @@ describe('the Kubernetes client', () => {
     );
   });
 
+  test('nothing has a name that no object can have, and the API is not asked for it', async () => {
+    await withApi(
+      (_request, response) => void response.writeHead(400).end(),
+      async (kube) => {
+        for (const name of ['', '.', '..', 'a/b', '%', 'x'.repeat(254)])
+          assert.equal(await kube.get(pod, 'default', name), undefined);
+        assert.equal((await failure(kube.get(pod, 'default', 'x'.repeat(253)))).code, 'KUBE_REFUSED');
+      },
+    );
+  });
+
   test('an API that is not there is unreachable', async () => {
     await withApi(
       () => {},
