@@ -150,8 +150,9 @@ export async function openLane(
         if (fault) throw new Error(fault);
         outcome = await judge(given, before, stored);
         const asked = changedFields(before['spec'], stored['spec']);
-        // These reach the members that run, one after another.
-        if (!asked.some((field) => /^(version|repository|pod)\b/.test(field)))
+        // These reach the members that run, one after another. So does `tls: {}`, though it has no field.
+        const hasTls = (stored['spec'] as { tls?: object }).tls !== undefined;
+        if (!hasTls && !asked.some((field) => /^(version|repository|pod)\b/.test(field)))
           untouched(ran, processes(), asked.includes('size'));
       } finally {
         await takeBack(before, given.family === 'our annotations');
