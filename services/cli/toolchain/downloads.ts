@@ -4,15 +4,23 @@ import { createWriteStream, existsSync, readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, isAbsolute, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { createZstdDecompress } from 'node:zlib';
 import { openPromise } from 'yauzl';
 import { digest } from '../../../libs/engine/digest.ts';
 import type { Downloads } from '../../../libs/engine/servers.ts';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
+import { createTurns } from '../../../libs/service/turns.ts';
 import { cacheFolder } from '../cache.ts';
 
 const run = promisify(execFile);
+
+/** Registries and proxies drop connections when a hundred are opened at once. */
+const limited = createTurns(4);
+
+/** The pause before each retry of a download, in milliseconds. */
+const retryPausesMs = [500, 2000, 8000];
 
 /**
  * Servers that Debian does not have, downloaded once into a folder for each version: jars as they are, packages of conda
@@ -46,12 +54,9 @@ export function foldersOf(image: string, downloads: Downloads, version: string):
 export async function downloadBytes(downloads: Downloads, version: string): Promise<number | undefined> {
   const sizes = linesOf(downloads, version).map(async (line) => {
     const [, address = ''] = line.split('  ');
-    const asked = {
-      method: 'HEAD',
-      headers: { 'accept-encoding': 'identity' },
-      signal: AbortSignal.timeout(20_000),
-    };
-    const response = await fetch(address, asked).catch(() => undefined);
+    const asked = { method: 'HEAD', headers: { 'accept-encoding': 'identity' } };
+    const head = () => fetch(address, { ...asked, signal: AbortSignal.timeout(20_000) });
+    const response = await limited(head).catch(() => undefined);
     return Number((response?.ok && response.headers.get('content-length')) || Number.NaN);
   });
   return (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0) || undefined;
@@ -65,10 +70,15 @@ export async function download(image: string, downloads: Downloads, version: str
   try {
     const fresh = join(work, 'fresh');
     await mkdir(fresh);
-    for (const line of linesOf(downloads, version)) {
+    const fetched = linesOf(downloads, version).map(async (line) => {
       const [sha256 = '', address = ''] = line.split('  ');
+      await writeFile(join(work, basename(address)), await limited(() => fetchFile(address, sha256)));
+      return address;
+    });
+    // No download may still write when a failure removes the folder.
+    await Promise.allSettled(fetched);
+    for (const address of await Promise.all(fetched)) {
       const file = join(work, basename(address));
-      await writeFile(file, await fetchFile(address, sha256));
       if (address.endsWith('.conda')) await unpackConda(file, fresh);
       else if (address.endsWith('.tar.bz2')) await unpackTar(file, fresh);
       else if (address.endsWith('.whl')) await unpackPrograms(file, join(fresh, 'bin'));
@@ -83,14 +93,19 @@ export async function download(image: string, downloads: Downloads, version: str
   }
 }
 
-async function fetchFile(address: string, sha256: string): Promise<Buffer> {
+/** Retries after a broken connection, a 429 or a 5xx. Any other status, and a wrong checksum, are final. */
+export async function fetchFile(address: string, sha256: string, pausesMs = retryPausesMs): Promise<Buffer> {
   const failed = (why: string, cause?: unknown) =>
     new QuorateError('DOWNLOAD_FAILED', `${address}: ${why}`, {}, cause);
   const answer = await fetch(address, { signal: AbortSignal.timeout(300_000) })
     .then(async (response) => (response.ok ? Buffer.from(await response.arrayBuffer()) : response.status))
-    .catch((error) => {
-      throw failed(messageOf(error), error);
-    });
+    .catch((error: unknown) => failed(messageOf(error), error));
+  const isTransient =
+    answer instanceof Error || (typeof answer === 'number' && (answer === 429 || answer >= 500));
+  const [pauseMs, ...later] = pausesMs;
+  if (isTransient && pauseMs !== undefined)
+    return sleep(pauseMs).then(() => fetchFile(address, sha256, later));
+  if (answer instanceof Error) throw answer;
   if (typeof answer === 'number') throw failed(`status ${answer}`);
   const found = createHash('sha256').update(answer).digest('hex');
   if (found !== sha256) throw failed(`its SHA-256 is ${found}, not ${sha256}`);
