@@ -9,6 +9,9 @@ const run = promisify(execFile);
 /** What the probes and the commands of people ask of a container. */
 const shell = ['dash', 'coreutils', 'grep', 'sed', 'tar'];
 
+const extract =
+  'dpkg-deb --fsys-tarfile "$1" | tar --extract --same-permissions --keep-directory-symlink --directory "$2"';
+
 /**
  * Makes `root` a root file system with these packages of a release of Debian and all that they depend on. It needs no
  * root and nothing installed but apt and dpkg; the machine's own lists and packages stay as they are. The first of the
@@ -25,13 +28,13 @@ export async function unpackDebian(
   const work = await mkdtemp(`${root}.`);
   try {
     const fresh = join(work, 'root');
-    // Older packages still have files in /bin and /lib; these links, which dpkg-deb follows, bring them together.
+    // Older packages still have files in /bin and /lib; these links bring them together. `dpkg-deb --extract` would replace them.
     for (const name of ['bin', 'sbin', 'lib', 'lib64']) {
       await mkdir(join(fresh, 'usr', name), { recursive: true });
       await symlink(`usr/${name}`, join(fresh, name));
     }
     for (const file of await download(work, release, packages, version))
-      await run('dpkg-deb', ['--extract', file, fresh]);
+      await run('bash', ['-o', 'pipefail', '-c', extract, 'extract', file, fresh]);
     await writeFile(join(fresh, 'etc/nsswitch.conf'), 'hosts: files dns\n');
     await writeFile(join(fresh, 'etc/passwd'), 'root:x:0:0::/:/bin/sh\nnobody:x:65534:65534::/:/bin/sh\n');
     await rename(fresh, root).catch((error) => {
