@@ -17,6 +17,8 @@ test('up brings the example to Available, refuses a second run, mends what dies 
   assert.ok(kubeconfig?.startsWith(dir));
   await said(run, /etcd\/default\/example-etcd-cluster: Available, 3 of 3 members ready/);
   await said(run, /Running until Ctrl-C/);
+  const notices = run.output.match(/The sandbox runs etcd 3\.\d+\.\d+, not the requested 3\.2\.13/g);
+  assert.equal(notices?.length, 1);
   assert.ok(run.output.includes(`export KUBECONFIG=${kubeconfig}`));
 
   const second = quorate(t, ['up', '--dir', dir]);

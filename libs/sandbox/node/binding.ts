@@ -8,7 +8,7 @@ import type { ClaimFolder } from './volumes.ts';
 export const nodeName = 'sandbox';
 
 /** Says on a pod which programs really run, as the sandbox has those of the machine and not those of the image. */
-const runsAnnotation = 'sandbox.quorate.io/runs';
+export const runsAnnotation = 'sandbox.quorate.io/runs';
 
 /**
  * The pod as the scheduler and the kubelet would leave it: bound, with its address; or unschedulable, with the reason.

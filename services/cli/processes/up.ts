@@ -18,6 +18,7 @@ import { installedImages } from '../toolchain/images.ts';
 import { type ProgramPaths, programsNeeded, programVariables } from '../toolchain/programs.ts';
 import { applyFile } from './apply.ts';
 import { givenFromOutside, type Stack, startStack } from './stack.ts';
+import { reportSubstitutions } from './substitutions.ts';
 
 export interface UpOptions {
   /** The engine whose example is wanted. */
@@ -65,7 +66,8 @@ export async function up(options: UpOptions): Promise<void> {
     const layout = workers === undefined ? { services: ['operator' as const] } : { workers };
     stack = await startStack({ dir, programs, images, ...layout, report: say, signal: stop.signal });
     introduce(stack, given, say);
-    await follow(stack, example, options.file ?? [], programs, { screen, say, signal: stop.signal });
+    const following = { screen, say, signal: stop.signal, isSandbox: given.kubeconfig === undefined };
+    await follow(stack, example, options.file ?? [], programs, following);
   } catch (error) {
     // Asked to stop in the middle of the start: that is no failure.
     if (!stop.signal.aborted) throw error;
@@ -91,13 +93,20 @@ function introduce(
   say(`Logs: ${runFolder(stack.dir).logs}`);
 }
 
+interface Following {
+  screen: Screen;
+  say(text: string): void;
+  signal: AbortSignal;
+  isSandbox: boolean;
+}
+
 /** Applies the files, shows what becomes of them, and goes on showing until asked to stop. */
 async function follow(
   stack: Stack,
   example: Example | undefined,
   own: string[],
   programs: ProgramPaths,
-  { screen, say, signal }: { screen: Screen; say: (text: string) => void; signal: AbortSignal },
+  { screen, say, signal, isSandbox }: Following,
 ): Promise<void> {
   const since = new Date();
   const kube = connectKube({
@@ -138,7 +147,8 @@ async function follow(
       for (const line of ['', ...howToReach(stack.kubeconfigPath, place), '', ...tries]) screen.line(line);
       say('Running until Ctrl-C.');
     };
-    await Promise.all([work(), progress.ended]);
+    const substitutions = isSandbox && reportSubstitutions({ kube, log: view.log, signal: following }, say);
+    await Promise.all([work(), progress.ended, substitutions]);
   } finally {
     // A file that was refused ends the following as well as Ctrl-C does.
     end.abort();
