@@ -1,4 +1,5 @@
 import { commandFolder, commandName } from '../../members/objects/pod.ts';
+import { configureJvm } from './jvm.ts';
 import { leaveMark } from './mark.ts';
 
 /** How the process of a member is started: a shell script for the official image of Cassandra. */
@@ -14,19 +15,6 @@ export const dataFolder = '/data';
 /** Where it finds its certificate, and where it puts that and its key into one file, as Cassandra wants them. */
 export const tlsFolder = '/etc/cassandra-tls';
 export const tlsPair = `${dataFolder}/conf/tls.pem`;
-
-/** Half of what its container may take. */
-const chooseHeap = `# By itself it takes half of what the whole machine has, whatever it may take.
-if [ -z "$(printenv MAX_HEAP_SIZE)" ]; then
-  limit=$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null | head -n 1)
-  heap=1024
-  case "$limit" in
-    '' | max | ????????????????*) ;;
-    *) heap=$((limit / 2097152)) ;;
-  esac
-  if [ "$heap" -gt 31744 ]; then heap=31744; fi
-  export MAX_HEAP_SIZE=$heap"M" HEAP_NEWSIZE=$((heap / 4))"M"
-fi`;
 
 /**
  * Its arguments: the hosts of others that it is to find, `begins` if it begins the cluster alone, the address of the lost member whose
@@ -63,6 +51,8 @@ done
 rm -rf conf
 cp -r /etc/cassandra conf
 rm -f conf/cassandra-topology.properties
+# system.log and debug.log would fill the node's ephemeral storage. kubectl logs has the same lines.
+[ ! -e conf/logback.xml ] || sed -i -E '/<appender-ref ref="(SYSTEMLOG|ASYNCDEBUGLOG)"/d' conf/logback.xml
 printf 'dc=dc1\nrack=%s\n' "$5" >conf/cassandra-rackdc.properties
 {
   printf '%s' "$SETTINGS"
@@ -90,8 +80,6 @@ pair() {
 }
 pair
 
-${chooseHeap}
-
 # Some things only a program in its pod can tell it. It may have done them just before somebody ended it. One that is alone has nobody to
 # compare its data with.
 tell() {
@@ -117,7 +105,7 @@ answers() {
 obey() {
   # What fails, as all writes do on a full disk, is tried again in a later turn.
   set +e
-  # Else nodetool takes as much as the server.
+  # nodetool would take a MAX_HEAP_SIZE from spec.pod.env, too.
   unset MAX_HEAP_SIZE HEAP_NEWSIZE
   turns=0 repairs=0 repair= cleanup= missed='repair -full system_auth'
   [ ! -e replaces ] || missed='repair -full'
@@ -162,6 +150,8 @@ obey &
   while :; do python3 -c "$6" ${ports.snapshots} ${tlsPair}; sleep 10; done
 ) &
 unset MEMBERS_PASSWORD
+
+${configureJvm}
 
 # What it has copied by then may lack later writes.
 set -- -f -Dcassandra.reset_bootstrap_progress=true

@@ -1,3 +1,4 @@
+import { containerLimits } from '../../members/container-limits.ts';
 import { refuseEmpty } from '../../members/told-voters.ts';
 import { readZone } from '../../members/zone.ts';
 
@@ -23,6 +24,16 @@ export const tlsPair = `${dataFolder}/tls.pem`;
  * it if it ended meanwhile. A broker alone has been seen to wait for ever beside a leader that all others had found, so it tries anew.
  */
 const patienceMs = { voter: 86_400_000, broker: 120_000 };
+
+/**
+ * Lines that set `options` from the variables that Kafka's own scripts read, with their defaults. Without these the JVM takes the
+ * serial collector in a small pod, and a quarter of the node's memory in a pod without a limit.
+ */
+export const jvmOptions = `${containerLimits}
+options="\${KAFKA_HEAP_OPTS-} \${KAFKA_JVM_PERFORMANCE_OPTS-} \${KAFKA_JMX_OPTS-} \${KAFKA_OPTS-}"
+given="$options \${JAVA_TOOL_OPTIONS-} \${JDK_JAVA_OPTIONS-}"
+case $given in *-XX:+Use*GC*) ;; *) options="-XX:+UseG1GC $options" ;; esac
+case $given in *-Xm[nsx]* | *RAM* | *HeapSize*) ;; *) [ -n "$(memory_limit_mib)" ] || options="-Xmx1G $options" ;; esac`;
 
 /**
  * `listening`: what its configuration says of what it is, and how it listens. The arguments: the member's number and host, the id of the cluster, the
@@ -76,5 +87,5 @@ if [ ! -e log ]; then
   (run kafka.tools.StorageTool format --config=format.properties "--cluster-id=$cluster" "$@")
   mv log.new log
 fi
-# What the image's own script takes from these variables.
-run ${'$'}{KAFKA_HEAP_OPTS-} ${'$'}{KAFKA_JVM_PERFORMANCE_OPTS-} ${'$'}{KAFKA_JMX_OPTS-} ${'$'}{KAFKA_OPTS-} kafka.Kafka server.properties`;
+${jvmOptions}
+run $options kafka.Kafka server.properties`;
