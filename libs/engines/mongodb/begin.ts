@@ -17,12 +17,21 @@ export const restoredFolder = 'restored';
 export const tlsFolder = '/etc/mongodb-tls';
 export const tlsPair = `${dataFolder}/tls.pem`;
 
+/** What every `mongod` needs of its environment, whatever the node is like. */
+export const fitNode = String.raw`# containerd 2 leaves a soft limit of 1024 open files, which a few hundred connections or collections exhaust.
+ulimit -S -n "$(ulimit -H -n)" || true
+# The image of 8.0 turns on tcmalloc's per-CPU caches. With them mongod refuses to start, or crashes, on Linux 6.19 and later.
+if [ "$(printf '6.19\n%s\n' "$(uname -r)" | sort -V | head -n 1)" = 6.19 ] && tunables=$(printenv GLIBC_TUNABLES); then
+  GLIBC_TUNABLES=$(echo "$tunables" | sed 's/glibc.pthread.rseq=0/glibc.pthread.rseq=1/')
+fi`;
+
 /**
  * The arguments: the member's host, and what mongod gets. Only root can give the user of the image a volume that belongs to somebody
  * else.
  */
 export const begin = `set -eu
 umask 077
+${fitNode}
 host=$1
 name=\${host%%.*}
 shift
@@ -51,6 +60,7 @@ exec $as mongod --config mongod.conf --dbpath db --keyFile key "$@"`;
 /** Puts the files of a backup where mongorestore looks for them, and lets it fill a server that nobody else reaches. */
 export const restore = `set -eu
 umask 077
+${fitNode}
 cd ${dataFolder}
 [ -e backup/oplog.bson ] || exit 0
 rm -rf ${restoredFolder}
