@@ -68,8 +68,8 @@ export function process(member: NewMember<EtcdSpec, Start>): MemberProcess {
         : []),
     ],
     variables: [
-      // etcdctl before 3.4 speaks an older protocol unless it is told.
-      { name: 'ETCDCTL_API', value: '3' },
+      // etcdctl before 3.4 defaults to the v2 API. From 3.6 on it warns of this variable.
+      ...(compareVersions(template.version, '3.4.0') < 0 ? [{ name: 'ETCDCTL_API', value: '3' }] : []),
       ...settingVariables(spec),
       ...(clients ? etcdctlVariables(clients.own) : []),
     ],

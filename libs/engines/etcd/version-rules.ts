@@ -9,6 +9,9 @@ import type { Member, Membership } from './view.ts';
  */
 const preparesFor36 = '3.5.26';
 
+/** Earlier releases of 3.6 may fail in a rolling upgrade to 3.7 (etcd documentation, "Upgrade etcd from v3.6 to v3.7"). */
+const preparesFor37 = '3.6.11';
+
 /** In these, members may come to differ after a crash, and nobody notices (etcd blog, 2022, "Data inconsistency"). */
 const isUnsafe = (version: string): boolean =>
   compareVersions(version, '3.5.0') >= 0 && compareVersions(version, '3.5.3') < 0;
@@ -31,6 +34,8 @@ export function refusalOf(membership: Membership, wanted: string): Blocked | und
   if (partsOf(wanted).minor > partsOf(oldest).minor + 1) return refusal.skip(wanted, oldest);
   if (compareMinors(wanted, '3.6.0') >= 0 && compareVersions(oldest, preparesFor36) < 0)
     return refusal.unprepared(wanted, oldest);
+  if (compareMinors(wanted, '3.7.0') >= 0 && compareVersions(oldest, preparesFor37) < 0)
+    return refusal.unpreparedFor37(wanted, oldest);
   return undefined;
 }
 
@@ -60,6 +65,11 @@ const refusal = {
     rule: `etcd is upgraded to 3.6 from ${preparesFor36} or later, which puts the stored list of members right`,
     evidence: `members run ${present}, and ${wanted} might take removed members for present ones, or voters for learners`,
     action: `set spec.version to ${preparesFor36} first, or a later 3.5, and go on when that is reached`,
+  }),
+  unpreparedFor37: (wanted: string, present: string): Blocked => ({
+    rule: `etcd is upgraded to 3.7 from ${preparesFor37} or later`,
+    evidence: `members run ${present}, and etcd does not support a rolling upgrade from that to ${wanted}`,
+    action: `set spec.version to ${preparesFor37} first, or a later 3.6, and go on when that is reached`,
   }),
   unsafe: (wanted: string, present: string): Blocked => ({
     rule: 'no etcd is brought to a version that is known to lose data',

@@ -82,6 +82,9 @@ CONF
 if [ -e ${tlsFolder}/tls.crt ]; then
   printf 'ssl_ca=%s\nssl_cert=%s\nssl_key=%s\n' ${tlsFolder}/ca.crt ${tlsFolder}/tls.crt ${tlsFolder}/tls.key >>my.cnf
 fi
+# INSTALL PLUGIN reads them again, when the server is no longer root.
+owned my.cnf
+owned given.cnf
 
 if [ ! -e db ]; then
   rm -rf new

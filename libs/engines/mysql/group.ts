@@ -1,3 +1,4 @@
+import type { Blocked } from '../../engine/blocked.ts';
 import { type ClaimFact, isKept, type PodFact } from '../../members/facts/facts.ts';
 import { memberNumber } from '../../members/names.ts';
 import { compareVersions } from '../../members/versions.ts';
@@ -30,6 +31,8 @@ export interface World extends AnyWorld<MysqlSpec, MysqlSaid> {
   primary: Living | undefined;
   /** By the spec, also where its data cannot be brought to it: `wantedVersion` is one that it can be brought to. */
   askedVersion: string;
+  /** Why these two differ. */
+  versionRefusal: Blocked | undefined;
 }
 
 export const isLiving = (server: Server): server is Living =>

@@ -7,6 +7,7 @@ import type { Connect, MysqlServer } from './client.ts';
 import { mysqlError } from './errors.ts';
 import { type Data, dataOf, type Group, type Server, setOf, versionOf } from './likeness-server.ts';
 import { isServing, type MysqlSaid, type Peer, type ServerFact } from './said.ts';
+import { skippedLts } from './upgrade-path.ts';
 
 /**
  * Group replication in small, for simulated worlds: who is in which group, who leads it, and what becomes of writes. Clients write all
@@ -250,6 +251,7 @@ export function mysqlLikeness({
       } satisfies Data;
       const data = disk['data'] as Data;
       if (compareVersions(data.version, version) > 0) return `${neededVersion}${data.version}`;
+      if (skippedLts(data.version, version)) return `Invalid MySQL server upgrade from ${data.version}`;
       data.version = version;
       const said = disk['group'] as Peer[] | undefined;
       delete disk['group'];

@@ -1,4 +1,3 @@
-import { isBeforeChange } from '../../members/facts/facts.ts';
 import { planBy } from '../../members/plan.ts';
 import { giveRole, takeRole } from '../../members/roles.ts';
 import { accessChanged } from '../../members/situations/access.ts';
@@ -23,9 +22,7 @@ import {
 } from '../../members/situations/unstarted.ts';
 import { correctingDown, returning, versionProven } from '../../members/situations/voting.ts';
 import { standing } from '../../members/standing.ts';
-import { compareVersions } from '../../members/versions.ts';
-import type { World as AnyWorld, Situation } from '../../members/world.ts';
-import { neededVersion } from './begin.ts';
+import type { Situation } from '../../members/world.ts';
 import { groupOf, type World } from './group.ts';
 import { beginGroup, noteGroup, processOf, takeEvents } from './plan-steps.ts';
 import type { MysqlSpec } from './resource.ts';
@@ -43,6 +40,7 @@ import {
   withSettings,
 } from './situations/settings.ts';
 import { statusOf } from './status.ts';
+import { versionToRun } from './upgrade-path.ts';
 
 /** How a group of MySQL servers is operated. They elect their primary themselves. */
 
@@ -124,31 +122,20 @@ const runbook: Situation<World>[] = [
   ...kept([settingsMissing, unready, rolling, modeChanged, versionRefused, well]),
 ];
 
-const saidVersion = RegExp(`${neededVersion}([0-9.]+)`);
-
-/** What its data can be brought to: an older version reads nothing that a newer one has run on. */
-function readableVersion({ wantedVersion, template, pods, notes }: AnyWorld<MysqlSpec, MysqlSaid>): string {
-  const ran = pods
-    .filter((pod) => pod.hasRun && !isBeforeChange(pod) && pod.hindrance?.reason !== 'ImagePull')
-    .map(({ version }) => version);
-  const needed = pods.flatMap(({ trouble }) => saidVersion.exec(trouble ?? '')?.[1] ?? []);
-  const all = [...ran, ...needed, ...(notes?.formed ? [template.version] : []), wantedVersion];
-  return (
-    all
-      .filter((version) => version !== '')
-      .sort(compareVersions)
-      .at(-1) ?? wantedVersion
-  );
-}
-
 /** Decides what to do for a cluster of MySQL. Pure. */
 export const plan = planBy<MysqlSpec, MysqlSaid, World>({
   rules: mysqlRules,
-  see: (world) => ({
-    ...{ ...world, ...groupOf(world), askedVersion: world.wantedVersion },
-    wantedVersion: readableVersion(world),
-    template: templateOf(world),
-  }),
+  see(world) {
+    const { version, refusal } = versionToRun(world);
+    return {
+      ...world,
+      ...groupOf(world),
+      askedVersion: world.wantedVersion,
+      wantedVersion: version,
+      versionRefusal: refusal,
+      template: templateOf(world),
+    };
+  },
   runbook,
   status: statusOf,
 });

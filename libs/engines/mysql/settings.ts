@@ -10,6 +10,8 @@ import { withoutPassword } from '../../members/password.ts';
 export const defaults = {
   // By default they stay for 30 days, and fill the volume. Who was away for longer copies all data.
   binlog_expire_logs_seconds: '259200',
+  // By default 100 broken handshakes in a row block a host, and one address may be a whole node or a load balancer.
+  max_connect_errors: '4294967295',
   // A group takes no writes to tables without a primary key.
   sql_generate_invisible_primary_key: 'ON',
 };

@@ -170,6 +170,7 @@ test('versions that etcd does not allow are refused with rule, evidence and what
   };
   refused(well(1, 2, 3), '3.6.1', /3\.5 first/);
   refused(at('3.5.25', 1, 2, 3), '3.6.1', /3\.5\.26 first/, { version: '3.5.25' });
+  refused(at('3.6.10', 1, 2, 3), '3.7.1', /3\.6\.11 first/, { version: '3.6.10' });
   refused(well(1, 2, 3), '3.3.10', /snapshot/);
   refused(well(1, 2, 3), '4.0.0', /version of 3/);
   refused(well(1, 2, 3), '3.5.2', /3\.5\.3 or later/);
@@ -181,10 +182,11 @@ test('versions that etcd does not allow are refused with rule, evidence and what
   refused([...at('3.5.16', 1, 2), told], '3.4.23', /3\.5\.16/, underWay);
 });
 
-test('from 3.5 to 3.6 goes who has the 3.5 that prepares for it', () => {
-  const notes = { version: '3.5.26' };
-  const plan = planFor({ members: at('3.5.26', 1, 2, 3), spec: { version: '3.6.1' }, notes });
-  assert.deepEqual(stepsOf(plan), ['setImage example-2']);
+test('the upgrade to 3.6 or 3.7 starts from the patch release that prepares for it', () => {
+  for (const [from, version] of Object.entries({ '3.5.26': '3.6.1', '3.6.11': '3.7.1' })) {
+    const plan = planFor({ members: at(from, 1, 2, 3), spec: { version }, notes: { version: from } });
+    assert.deepEqual(stepsOf(plan), ['setImage example-2']);
+  }
 });
 
 test('an upgrade can be taken back while a member still runs the old version', () => {

@@ -1,9 +1,8 @@
-import type { Blocked } from '../../../engine/blocked.ts';
 import { lossBy, renew, renewalOf } from '../../../members/renewal.ts';
 import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
 import { compareVersions } from '../../../members/versions.ts';
 import type { Situation } from '../../../members/world.ts';
-import { isLiving, type Living, namesOf, type World } from '../group.ts';
+import { isLiving, type Living, type World } from '../group.ts';
 import { handOver, leaveGroup } from '../plan-steps.ts';
 
 /** Members are brought to another version or to a changed spec, one after another; and they leave. */
@@ -96,21 +95,9 @@ export const leaving: Situation<World> = {
   },
 };
 
-/** What a newer version has written no older one can read. */
+/** See upgrade-path.ts. */
 export const versionRefused: Situation<World> = {
   reason: 'VersionRefused',
-  decide({ askedVersion, wantedVersion, pods }) {
-    if (askedVersion === wantedVersion) return undefined;
-    const newer = pods.filter(({ version }) => compareVersions(version, askedVersion) > 0);
-    const evidence =
-      newer.length > 0
-        ? `${namesOf(newer)}: the data is of version ${wantedVersion}, and ${askedVersion} cannot read it`
-        : `${askedVersion} cannot read the data of ${wantedVersion}`;
-    const blocked: Blocked = {
-      rule: 'a member never begins with data that it cannot read',
-      evidence,
-      action: `set spec.version to ${wantedVersion} or a newer one; to go back, restore a backup that was made with ${askedVersion}`,
-    };
-    return { message: evidence, blocked, requeueAfterMs: 10_000 };
-  },
+  decide: ({ versionRefusal: blocked }) =>
+    blocked && { message: blocked.evidence, blocked, requeueAfterMs: 10_000 },
 };

@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Engine } from '../../engine/contract.ts';
+import { imageAnnotation } from '../../members/objects/pod.ts';
+import { simulatedNode } from '../../members/simulate/node.ts';
+import { storyWith } from '../../members/testing/story.ts';
+import { mysqlBy } from './index.ts';
+import { mysqlLikeness } from './likeness.ts';
+
+/** A running cluster of 8.4.2. `crashing`: a version whose server exits before it touches the data. */
+async function running(crashing = 'none') {
+  const likeness = mysqlLikeness();
+  const node = simulatedNode('mysql', {
+    ...likeness,
+    start: (process) =>
+      process.image.endsWith(crashing)
+        ? "unknown variable 'mysql_native_password=ON'"
+        : likeness.start(process),
+  });
+  const story = storyWith(mysqlBy(likeness.connect) as Engine, node, { version: '8.4.2' });
+  await story.settle();
+  const versions = () =>
+    story.pods().map(({ metadata }) => metadata.annotations?.[imageAnnotation]?.split(':').at(-1));
+  return { ...story, versions };
+}
+
+test('an upgrade that skips an LTS series is blocked before any member restarts, and works in two steps', async () => {
+  const cluster = await running();
+  cluster.edit({ version: '26.7.0' });
+  const { reason, steps, blocked } = await cluster.pass();
+  assert.deepEqual([reason, steps], ['VersionRefused', []]);
+  assert.match(blocked?.action ?? '', /latest 9\.7\.x first/);
+  for (const version of ['9.7.2', '26.7.0']) {
+    cluster.edit({ version });
+    await cluster.settle();
+    assert.deepEqual(cluster.versions(), [version, version, version]);
+  }
+});
+
+test('an upgrade whose first member cannot start can be taken back', async () => {
+  const cluster = await running('9.6.0');
+  cluster.edit({ version: '9.6.0' });
+  await cluster.until('a member crashes', ({ message }) => message.includes('unknown variable'));
+  cluster.edit({ version: '8.4.2' });
+  await cluster.settle();
+  assert.deepEqual(cluster.versions(), ['8.4.2', '8.4.2', '8.4.2']);
+});
+
+test('a downgrade is blocked once the data is upgraded', async () => {
+  const cluster = await running();
+  cluster.edit({ version: '9.6.0' });
+  await cluster.settle();
+  cluster.edit({ version: '8.4.2' });
+  assert.match((await cluster.pass()).blocked?.evidence ?? '', /the data is of version 9\.6\.0/);
+});

@@ -1,0 +1,64 @@
+import type { Blocked } from '../../engine/blocked.ts';
+import { isBeforeChange, type PodFact } from '../../members/facts/facts.ts';
+import { compareMinors, compareVersions, lowestVersion, minorOf } from '../../members/versions.ts';
+import type { World } from '../../members/world.ts';
+import { neededVersion } from './begin.ts';
+
+/** Which version the members can run on their data. Pure. */
+
+/** An upgrade never skips an LTS series (MySQL Reference Manual, "Upgrade Paths"). */
+const ltsSeries = ['8.4.0', '9.7.0'];
+
+/** The LTS series that lies between two versions, e.g. "9.7". */
+export function skippedLts(from: string, to: string): string | undefined {
+  const lts = ltsSeries.find((series) => compareMinors(from, series) < 0 && compareMinors(series, to) < 0);
+  return lts && minorOf(lts);
+}
+
+const saidVersion = RegExp(`${neededVersion}([0-9.]+)`);
+
+/**
+ * A server that keeps crashing has probably not upgraded its data, so it may go back. If it has, the start script of the older
+ * version says so and leaves the data alone.
+ */
+const mayHaveUpgraded = (pod: PodFact): boolean =>
+  pod.hasRun &&
+  !isBeforeChange(pod) &&
+  pod.hindrance?.reason !== 'ImagePull' &&
+  pod.hindrance?.reason !== 'ContainerFailing';
+
+/** The version to run: that of the spec, or else the newest that has data, with the reason why the spec's is refused. */
+export function versionToRun({ wantedVersion: asked, template, pods, notes }: World): {
+  version: string;
+  refusal?: Blocked;
+} {
+  const ofData = [
+    ...pods.filter(mayHaveUpgraded).map(({ version }) => version),
+    ...pods.flatMap(({ trouble }) => saidVersion.exec(trouble ?? '')?.[1] ?? []),
+    ...(notes?.formed ? [template.version] : []),
+  ].filter((version) => version !== '');
+  const newest = ofData.toSorted(compareVersions).at(-1) ?? asked;
+  if (compareVersions(asked, newest) < 0) return { version: newest, refusal: downgrade(pods, asked, newest) };
+  // A member that is down still has the data of the version that it ran.
+  const oldest = lowestVersion([...ofData, ...pods.flatMap(({ version }) => version || [])]) ?? asked;
+  const lts = notes?.formed ? skippedLts(oldest, asked) : undefined;
+  if (lts === undefined) return { version: asked };
+  const refusal: Blocked = {
+    rule: 'MySQL is never upgraded past an LTS series',
+    evidence: `members run ${oldest}, and ${asked} upgrades only data of ${lts} LTS or later`,
+    action: `set spec.version to the latest ${lts}.x first, and to ${asked} when all members run that`,
+  };
+  return { version: newest, refusal };
+}
+
+function downgrade(pods: PodFact[], asked: string, newest: string): Blocked {
+  const newer = pods.filter(({ version }) => compareVersions(version, asked) > 0).map(({ name }) => name);
+  return {
+    rule: 'a member never begins with data that it cannot read',
+    evidence:
+      newer.length > 0
+        ? `${newer.join(', ')}: the data is of version ${newest}, and ${asked} cannot read it`
+        : `${asked} cannot read the data of ${newest}`,
+    action: `set spec.version to ${newest} or a newer one; to go back, restore a backup that was made with ${asked}`,
+  };
+}
