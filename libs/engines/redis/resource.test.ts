@@ -22,3 +22,8 @@ test('with TLS, the certificates are no setting of theirs', () => {
   assert.deepEqual(refusalOf({ tls: {}, config }), ['Quorate sets this itself: remove it']);
   assert.equal(refusalOf({ tls: {}, config: { 'tls-protocols': 'TLSv1.2 TLSv1.3' } }), undefined);
 });
+
+test('Redis 6 runs as one primary only', () => {
+  assert.equal(refusalOf({ version: '6.2.16', shards: 1 }), undefined);
+  assert.deepEqual(refusalOf({ version: '6.2.16' }), ['a Redis Cluster needs 7.0.0 or later']);
+});

@@ -4,6 +4,7 @@ import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { password, paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
+import { partsOf } from '../../members/versions.ts';
 import { checkForPrimary, checkForTls, checkSettings } from './settings.ts';
 
 /** The Redis resource: a Redis Cluster, whose keys are spread over shards with replicas; or one primary with its replicas. */
@@ -63,7 +64,10 @@ const fields = z.object({
   paused,
 });
 
-export const redisSpec = fields.superRefine(({ shards, config = {}, tls: isAsked }, context) => {
+export const redisSpec = fields.superRefine(({ version, shards, config = {}, tls: isAsked }, context) => {
+  // It lacks cluster-port and cluster-announce-hostname, and would not start.
+  if (shards > 1 && partsOf(version).major < 7)
+    context.addIssue({ code: 'custom', path: ['version'], message: 'a Redis Cluster needs 7.0.0 or later' });
   if (shards === 1) checkForPrimary(config, context);
   if (isAsked) checkForTls(config, context);
 });

@@ -64,6 +64,9 @@ const askHealth = (how: string): string =>
 /** How soon a primary that does not answer counts as failed, in milliseconds; its successor is elected soon after. */
 const nodeTimeoutMs = 5000;
 
+/** Where the official image of Redis 8 has JSON, Search, TimeSeries and Bloom. */
+const modulesFolder = '/usr/local/lib/redis/modules';
+
 /**
  * Writes the file that Redis begins with: the settings, who may come, and how a replica comes to its primary. Any byte may be
  * in a password, so they stand there as numbers. The arguments come after the file, and so before what it says.
@@ -97,6 +100,11 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
   # Its log has everything. By default it would write all keys to another file, too, now and then and before it ends.
   printf 'save ""\n'
   printf '%s' "$SETTINGS"
+  # As the image's entrypoint does. A module that is loaded twice stops the server.
+  for module in ${modulesFolder}/*.so; do
+    case "$SETTINGS" in *"/$(basename "$module")"*) continue ;; esac
+    [ ! -s "$module" ] || [ ! -x "$module" ] || printf 'loadmodule %s\n' "$module"
+  done
   [ -z "$MEMBER_TLS" ] || printf 'tls-cluster %s\ntls-replication %s\ncluster-preferred-endpoint-type %s\n' \
     "$secure" "$secure" "$endpoint"
   printf 'user health on nopass +cluster|info +role\n'
@@ -115,6 +123,11 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
  */
 const checkBackup = (isInGroup: boolean): string => `for file in /data/backup/*.rdb; do
   [ -e "$file" ] || continue
+  # It would not look for the data in appendonlydir, and start empty.
+  case $(redis-server --version) in *' v='[1-6].*)
+    echo 'a restore needs Redis 7.0 or later: set spec.version of the new cluster'
+    exit 1 ;;
+  esac
   said="$(redis-check-rdb "$file")" || {
     echo "this version of Redis cannot read the backup: $(echo "$said" | grep '^.offset' | tail -n 1)"
     exit 1

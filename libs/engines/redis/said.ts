@@ -86,6 +86,10 @@ export function lateReplicas(info: string): Pick<NodeFact, 'behind'> {
 export const roomOf = (info: string): Pick<NodeFact, 'lacksRoom'> =>
   fieldOf(info, 'aof_last_write_status') === 'err' ? { lacksRoom: true } : {};
 
+/** Of the answer to INFO. Valkey holds `redis_version` at 7.2.4. */
+export const versionOf = (info: string): string =>
+  fieldOf(info, 'valkey_version') ?? fieldOf(info, 'redis_version') ?? '';
+
 export const shortId = (id: string): string => id.slice(0, 10);
 
 /** Of the answers to CLUSTER NODES, CLUSTER INFO and INFO. What changes while nothing happens is left out. */
@@ -102,7 +106,7 @@ export function nodeFact(nodes: string, clusterInfo: string, info: string): Node
     link === 'connected' && !flags.some((flag) => ['fail', 'fail?', 'noaddr'].includes(flag));
   return {
     id: own.id,
-    version: fieldOf(info, 'redis_version') ?? '',
+    version: versionOf(info),
     isWhole: fieldOf(clusterInfo, 'cluster_state') === 'ok',
     of: own.of,
     isLinked,

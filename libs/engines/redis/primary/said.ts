@@ -1,4 +1,4 @@
-import { fieldOf, lateReplicas, type NodeFact, roomOf, shortId, slotCount } from '../said.ts';
+import { fieldOf, lateReplicas, type NodeFact, roomOf, shortId, slotCount, versionOf } from '../said.ts';
 
 /** What a server says that is in no Redis Cluster: one of a primary and its replicas. Pure. */
 
@@ -44,7 +44,7 @@ export function serverFact(info: string): NodeFact {
   const apartSeconds = hasCopiedNobody ? numberOf('uptime_in_seconds') : downSeconds;
   return {
     id: shortId(fieldOf(info, 'run_id') ?? ''),
-    version: fieldOf(info, 'redis_version') ?? '',
+    version: versionOf(info),
     isWhole: isPrimary || isLinked,
     of: isPrimary ? null : (follows ?? ''),
     ...{ isLinked, isElectable: false, follows, moving: [], reaches: [], lost: [] },
