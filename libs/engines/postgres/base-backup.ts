@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import type { ClientConfig, Connection, Submittable } from 'pg';
 import type { Access } from '../../engine/copying.ts';
 import { messageOf } from '../../errors/catalogue.ts';
+import { partsOf } from '../../members/versions.ts';
 import { tlsOptions } from './ask.ts';
 import { clientPort } from './begin.ts';
 import { driver } from './driver.ts';
@@ -19,6 +20,13 @@ const slotName = (): string => `quorate_backup_${randomBytes(4).toString('hex')}
 
 /** What the messages of a base backup begin with (PostgreSQL 15, "Streaming Replication Protocol", BASE_BACKUP). */
 const messageTypes = { archive: 'n'.charCodeAt(0), data: 'd'.charCodeAt(0) };
+
+/** Older servers have another syntax and other messages for BASE_BACKUP, and would answer with a syntax error. */
+export function assertCanBackUp(version: string): void {
+  if (partsOf(version).major >= 15) return;
+  const why = `backups need PostgreSQL 15 or later, and this is ${version}: raise spec.version, or use pg_dumpall`;
+  throw postgresError('POSTGRES_REFUSED', why);
+}
 
 /**
  * All files of a server as one tar archive, with as much of its log as makes them whole, which it keeps for as long as that takes.

@@ -84,6 +84,14 @@ ${programs}
 cd ${dataFolder}
 # Here no certificate is looked for. In the home of root, a member may not look, and would not connect with TLS.
 export HOME=${dataFolder}
+# initdb and single-user mode need a name for their uid. As the image's entrypoint does, nss_wrapper gives one to any runAsUser.
+if ! id -un >/dev/null 2>&1; then
+  echo "postgres:x:$(id -u):$(id -g)::$HOME:/bin/false" >nss-passwd
+  echo "postgres:x:$(id -g):" >nss-group
+  for wrapper in /usr/lib/libnss_wrapper.so /usr/lib/*/libnss_wrapper.so; do
+    [ ! -e "$wrapper" ] || export LD_PRELOAD=$wrapper NSS_WRAPPER_PASSWD=$HOME/nss-passwd NSS_WRAPPER_GROUP=$HOME/nss-group
+  done
+fi
 echo "*:*:*:postgres:$MEMBERS_PASSWORD" >${passwordFile}
 # Kubernetes may have let a group write to all files, and PostgreSQL wants none of them to be others'.
 chmod 600 ${passwordFile}

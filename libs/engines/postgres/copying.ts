@@ -7,7 +7,7 @@ import { messageOf } from '../../errors/catalogue.ts';
 import { countLasting } from '../../members/backup/lasting.ts';
 import type { MemberOptions } from '../../members/credentials.ts';
 import { askPostgres } from './ask.ts';
-import { baseBackupOf } from './base-backup.ts';
+import { assertCanBackUp, baseBackupOf } from './base-backup.ts';
 import { backupName, restoredFile, restoredFolder } from './begin.ts';
 import { connectPostgres, type PostgresServer } from './client.ts';
 import { postgresError } from './errors.ts';
@@ -65,12 +65,15 @@ export const copying: Copying = {
 
 const nameOf = (host: string): string => host.split('.')[0] ?? host;
 
-const copyOf = async ({ host, said }: Server, access: Access) => ({
-  version: said.version,
-  from: nameOf(host),
-  parts: [{ name: backupName, open: () => baseBackupOf(host, access) }],
-  ...(await countLasting(() => tablesOf(askPostgres(host, optionsFor(host, access))))),
-});
+async function copyOf({ host, said }: Server, access: Access) {
+  assertCanBackUp(said.version);
+  return {
+    version: said.version,
+    from: nameOf(host),
+    parts: [{ name: backupName, open: () => baseBackupOf(host, access) }],
+    ...(await countLasting(() => tablesOf(askPostgres(host, optionsFor(host, access))))),
+  };
+}
 
 async function askAll(hosts: string[], access: Access): Promise<Server[]> {
   const asked = await Promise.allSettled(

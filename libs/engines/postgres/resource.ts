@@ -5,6 +5,7 @@ import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { password, paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
+import { partsOf } from '../../members/versions.ts';
 import { checkSettings } from './settings.ts';
 
 /** The Postgres resource: one server that takes writes, and replicas of it. */
@@ -19,6 +20,8 @@ const fields = z.object({
   version: z
     .string()
     .regex(/^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
+    // An older server does not know wal_keep_size, and would not start.
+    .refine((version) => partsOf(version).major >= 13, 'must be 13.0 or later')
     .default('17.12')
     .describe('The version of PostgreSQL, e.g. "17.12": the tag of the image.'),
   image: z.string().min(1).default('docker.io/library/postgres').describe('The image without its tag.'),
