@@ -224,6 +224,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 TLS:
                   description: Members speak TLS, with certificates that you give. Use tls to have them made.
                   type: object

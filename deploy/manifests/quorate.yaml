@@ -125,6 +125,11 @@ spec:
               app.kubernetes.io/part-of: quorate-services
       ports:
         - port: 4222
+
+
+
+
+
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: v1
@@ -178,6 +183,7 @@ spec:
   resources:
     requests:
       storage: 4Gi
+
 ---
 # Source: quorate/templates/crds/apps.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -659,6 +665,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/backups.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -944,6 +951,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/cassandras.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1105,6 +1113,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 backup:
                   type: object
                   properties:
@@ -1451,6 +1463,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/etcdbackups.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1700,6 +1713,7 @@ spec:
           type: date
           jsonPath: .status.lastSuccessDate
           description: When the last one was complete.
+
 ---
 # Source: quorate/templates/crds/etcdclusters.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1930,6 +1944,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 TLS:
                   description: Members speak TLS, with certificates that you give. Use tls to have them made.
                   type: object
@@ -2231,6 +2249,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/etcdrestores.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2444,6 +2463,7 @@ spec:
           type: boolean
           jsonPath: .status.succeeded
           description: Whether the cluster serves the data of the snapshot.
+
 ---
 # Source: quorate/templates/crds/kafkas.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2667,6 +2687,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 externalAccess:
                   description: Clients outside the Kubernetes cluster reach each member, by a service of its own. They need a
                     password, so there must be spec.users.
@@ -3114,6 +3138,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/mongodbs.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3274,6 +3299,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 backup:
                   type: object
                   properties:
@@ -3620,6 +3649,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/mysqlbackups.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3836,6 +3866,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/mysqlbackupschedules.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4048,6 +4079,7 @@ spec:
           type: date
           jsonPath: .status.lastBackup
           description: When the last one was due.
+
 ---
 # Source: quorate/templates/crds/mysqlclusters.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4623,6 +4655,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/mysqlrestores.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4781,6 +4814,7 @@ spec:
           type: date
           jsonPath: .status.timeCompleted
           description: When the cluster had all of it.
+
 ---
 # Source: quorate/templates/crds/nats.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4830,6 +4864,11 @@ spec:
                   description: The version of NATS, e.g. "2.9.10".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
+                image:
+                  default: docker.io/library/nats
+                  description: "The image without its tag. The tag is <version>-alpine: the start script needs a shell."
+                  type: string
+                  minLength: 1
                 members:
                   default: 3
                   description: How many servers there are. Three can lose one of them, five can lose two.
@@ -5202,6 +5241,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/postgreses.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5357,6 +5397,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 backup:
                   type: object
                   properties:
@@ -5708,6 +5752,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/presets.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5871,6 +5916,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/redises.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5997,6 +6043,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 backup:
                   type: object
                   properties:
@@ -6340,6 +6390,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/restores.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6645,6 +6696,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/upgrades.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6839,6 +6891,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/zookeepers.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6948,6 +7001,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 backup:
                   type: object
                   properties:
@@ -7294,6 +7351,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/observer.yaml
 ---
@@ -7466,6 +7524,7 @@ subjects:
   - kind: ServiceAccount
     name: quorate-worker
     namespace: quorate
+
 ---
 # Source: quorate/templates/watcher.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7485,6 +7544,7 @@ subjects:
   - kind: ServiceAccount
     name: quorate-worker
     namespace: quorate
+
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7504,6 +7564,7 @@ subjects:
   - kind: ServiceAccount
     name: quorate-worker
     namespace: quorate
+
 ---
 # Source: quorate/templates/nats.yaml
 apiVersion: v1

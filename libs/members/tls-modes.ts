@@ -1,3 +1,4 @@
+import { durationMs } from './duration.ts';
 import { type MemberTls, type TlsTurn, turnTls } from './tls.ts';
 import type { World } from './world.ts';
 
@@ -34,16 +35,17 @@ export function withTlsMode<Where extends World>(world: Where, present: number[]
   return { ...world, template: { ...template, issuesFor, tls: { ...tls, fromMs }, settings } };
 }
 
-/** For so long a pod may have the files of a Secret as they were before, in milliseconds. */
-const outdatedMs = 2 * 60_000;
+/** The kubelet may take this long to update the files of a mounted Secret, in milliseconds. */
+const defaultGraceMs = 2 * 60_000;
 
 /** Whether applications have had time to read how they are to connect by now. Until then members take them as before, too. */
 export function isKnown({ facts: { binding }, spec, pods, nowMs }: World): boolean {
   if (!binding?.ok) return false;
   const { state, hasTls = false, changedAtMs = 0, portChangedAtMs = 0 } = binding.value ?? {};
-  if (nowMs - changedAtMs < outdatedMs) return false;
+  const graceMs = durationMs(String(spec.tls?.clientGracePeriod)) ?? defaultGraceMs;
+  if (nowMs - changedAtMs < graceMs) return false;
   if (pods.length > 0)
-    return nowMs - portChangedAtMs >= outdatedMs && state !== 'outdated' && state !== 'missing';
+    return nowMs - portChangedAtMs >= graceMs && state !== 'outdated' && state !== 'missing';
   // It is not mended while all members are away, so what it says counts. To wait for nothing would let in clients without TLS.
   return state === 'missing' || state === 'foreign' || hasTls === (spec.tls !== undefined);
 }

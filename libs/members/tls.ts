@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { Step } from '../engine/contract.ts';
 import type { Cause } from './causes.ts';
+import { duration } from './duration.ts';
 import { externalNames } from './external-access.ts';
 import type { CertificateFact, PeriodFact, PodFact } from './facts/facts.ts';
 import { isIssuerChanged, issuerRef, issuerSteps, refusedIssuer, whyUnissued } from './issuer.ts';
@@ -23,6 +24,11 @@ export const tls = z
       .optional()
       .describe(
         'The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of its own for this cluster.',
+      ),
+    clientGracePeriod: duration
+      .optional()
+      .describe(
+        'When TLS is enabled on a running cluster: how long clients may still connect without it after the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.',
       ),
   })
   .optional()

@@ -7,14 +7,27 @@ import { mongodbBy } from './index.ts';
 import { mongodbLikeness } from './likeness.ts';
 import { mongodbSpec } from './resource.ts';
 
-test('applications get two minutes to hear of TLS before they are refused without it', async () => {
+/** How long after the Secret has changed members begin to refuse clients without TLS. */
+async function gracePeriodMs(tls: object) {
   const likeness = mongodbLikeness(() => node.disks());
   const node = simulatedNode('mongodb', likeness);
   const { until, edit } = storyWith(mongodbBy(likeness.connect) as Engine, node, mongodbSpec.parse({}));
   await until('all is well', ({ reason }) => reason === 'Healthy');
-  edit({ tls: {} });
+  edit({ tls });
   await until('applications are told', ({ steps }) => steps.some(({ step }) => step === 'applyBinding'));
   const toldMs = node.nowMs();
   await until('members require it', ({ steps }) => JSON.stringify(steps).includes('requireTLS'));
-  assert.ok(node.nowMs() - toldMs >= 110_000, `after ${node.nowMs() - toldMs} ms`);
+  return node.nowMs() - toldMs;
+}
+
+test('applications get two minutes to hear of TLS before they are refused without it', async () => {
+  const waitedMs = await gracePeriodMs({});
+  assert.ok(waitedMs >= 110_000, `after ${waitedMs} ms`);
+});
+
+test('spec.tls.clientGracePeriod makes that shorter or longer', async () => {
+  const shortMs = await gracePeriodMs({ clientGracePeriod: '20s' });
+  assert.ok(shortMs >= 19_000 && shortMs < 40_000, `after ${shortMs} ms`);
+  const longMs = await gracePeriodMs({ clientGracePeriod: '5m' });
+  assert.ok(longMs >= 299_000, `after ${longMs} ms`);
 });

@@ -10,6 +10,11 @@ export const natsSpec = z.object({
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+$/)
     .default('2.9.10')
     .describe('The version of NATS, e.g. "2.9.10".'),
+  image: z
+    .string()
+    .min(1)
+    .default('docker.io/library/nats')
+    .describe('The image without its tag. The tag is <version>-alpine: the start script needs a shell.'),
   members: z
     .number()
     .int()

@@ -52,10 +52,10 @@ export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
   firstNumber: 1,
   mostMembers: 5,
   isLoaded: true,
-  template: ({ version, members, storage, backup, pod = {}, paused }) => ({
+  template: ({ version, image, members, storage, backup, pod = {}, paused }) => ({
     ...{ version, members, backup, pod, paused, ports },
     // The image without Alpine has no shell.
-    imageOf: (tag) => `docker.io/library/nats:${tag}-alpine`,
+    imageOf: (tag) => `${image}:${tag}-alpine`,
     ...claimFor(storage),
     paths: ownPaths,
   }),

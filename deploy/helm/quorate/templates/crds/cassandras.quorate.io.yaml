@@ -158,6 +158,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 backup:
                   type: object
                   properties:

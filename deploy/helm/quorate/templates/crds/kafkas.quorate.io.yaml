@@ -220,6 +220,10 @@ spec:
                           type: string
                       required:
                         - name
+                    clientGracePeriod:
+                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
+                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      x-kubernetes-int-or-string: true
                 externalAccess:
                   description: Clients outside the Kubernetes cluster reach each member, by a service of its own. They need a
                     password, so there must be spec.users.

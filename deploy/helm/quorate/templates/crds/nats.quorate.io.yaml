@@ -46,6 +46,11 @@ spec:
                   description: The version of NATS, e.g. "2.9.10".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
+                image:
+                  default: docker.io/library/nats
+                  description: "The image without its tag. The tag is <version>-alpine: the start script needs a shell."
+                  type: string
+                  minLength: 1
                 members:
                   default: 3
                   description: How many servers there are. Three can lose one of them, five can lose two.
