@@ -1,7 +1,15 @@
 import { join } from 'node:path';
-import type { Servers } from '../../engine/servers.ts';
+import type { Downloads, Servers } from '../../engine/servers.ts';
 
 const folder = join(import.meta.dirname, 'sandbox');
+
+export const downloads: Downloads = {
+  lists: Object.fromEntries(
+    ['7.0.34', '8.0.23'].map((version) => [version, join(folder, `${version}.sha256`)]),
+  ),
+  // They find their libraries beside their own folder.
+  folders: () => ({ '/usr/local/bin': 'bin', '/usr/local/lib': 'lib' }),
+};
 
 /**
  * MongoDB is in no release of Debian, but in conda-forge, with the libraries that it needs. Its license (SSPL) lets everybody run it;
@@ -11,12 +19,6 @@ export const servers: Servers = {
   image: 'mongo',
   packages: [],
   releases: {},
-  downloads: {
-    lists: Object.fromEntries(
-      ['7.0.34', '8.0.23'].map((version) => [version, join(folder, `${version}.sha256`)]),
-    ),
-    // They find their libraries beside their own folder.
-    folders: () => ({ '/usr/local/bin': 'bin', '/usr/local/lib': 'lib' }),
-  },
+  downloads,
   scripts: [],
 };

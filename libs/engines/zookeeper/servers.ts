@@ -1,19 +1,21 @@
 import { join } from 'node:path';
-import type { Servers } from '../../engine/servers.ts';
+import type { Downloads, Servers } from '../../engine/servers.ts';
 
 const folder = join(import.meta.dirname, 'sandbox');
+
+export const downloads: Downloads = {
+  lists: Object.fromEntries(
+    ['3.8.6', '3.9.6'].map((version) => [version, join(folder, `${version}.sha256`)]),
+  ),
+  // As in its own image.
+  folders: (version) => ({ [`/apache-zookeeper-${version}-bin/lib`]: '.', '/conf': join(folder, 'conf') }),
+};
 
 export const servers: Servers = {
   image: 'zookeeper',
   packages: ['default-jre-headless'],
   releases: {},
-  downloads: {
-    lists: Object.fromEntries(
-      ['3.8.6', '3.9.6'].map((version) => [version, join(folder, `${version}.sha256`)]),
-    ),
-    // As in its own image.
-    folders: (version) => ({ [`/apache-zookeeper-${version}-bin/lib`]: '.', '/conf': join(folder, 'conf') }),
-  },
+  downloads,
   versionCommand: ['java', '-version'],
   scripts: [],
 };

@@ -1,0 +1,19 @@
+import { defaultPath, type ImageRecipe } from '../../../members/testing/image-recipe.ts';
+import { servers } from '../servers.ts';
+
+/** quay.io/coreos/etcd is distroless. 3.4.23 has BusyBox's `sh` and `mkdir`; later images have no shell. */
+export const images: ImageRecipe[] = Object.entries(servers.releases).map(([version, release]) => {
+  const hasShell = version === '3.4.23';
+  return {
+    reference: `quay.io/coreos/etcd:v${version}`,
+    isInGate: !hasShell,
+    debian: { release, packages: servers.packages, version },
+    setup: ['mv /usr/bin/etcd* /usr/local/bin/', 'mkdir -p /var/etcd /var/lib/etcd'],
+    busybox: hasShell ? ['sh', 'mkdir'] : [],
+    config: {
+      Env: [`PATH=${defaultPath}`],
+      Cmd: ['/usr/local/bin/etcd'],
+      ...(!hasShell && { WorkingDir: '/var/lib/etcd' }),
+    },
+  };
+});

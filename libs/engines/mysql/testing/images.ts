@@ -1,0 +1,27 @@
+import { defaultPath, type ImageRecipe, keepInLocalBin } from '../../../members/testing/image-recipe.ts';
+import { downloads, servers } from '../servers.ts';
+
+/** docker.io/library/mysql. It is Oracle Linux: `sh` is bash, and `mysqlbinlog`, `which` and `hostname` are missing. */
+export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version) => ({
+  reference: `docker.io/library/mysql:${version}`,
+  isInGate: version.startsWith('8.4.'),
+  debian: { release: 'bookworm', packages: ['gosu'] },
+  download: { image: servers.image, downloads, version },
+  copy: downloads.folders(version),
+  account: { name: 'mysql', id: 999, home: '/var/lib/mysql' },
+  setup: [
+    keepInLocalBin('mysqld', 'mysql', 'mysqladmin', 'mysqldump', 'mysql_tzinfo_to_sql'),
+    'mv /usr/sbin/gosu /usr/local/bin/',
+    'ln -sf bash /usr/bin/sh',
+    'rm -f /usr/bin/which* /usr/bin/hostname',
+    'install -d -o mysql -g mysql -m 1777 /var/lib/mysql /var/run/mysqld',
+    'mkdir -p /etc/mysql/conf.d',
+    String.raw`printf '%s\n' '[mysqld]' host-cache-size=0 skip-name-resolve datadir=/var/lib/mysql user=mysql \
+      socket=/var/run/mysqld/mysqld.sock '[client]' socket=/var/run/mysqld/mysqld.sock '!includedir /etc/mysql/conf.d/' >/etc/my.cnf`,
+  ],
+  config: {
+    Env: [`PATH=${defaultPath}`, `MYSQL_VERSION=${version}`],
+    Cmd: ['mysqld'],
+    Volumes: { '/var/lib/mysql': {} },
+  },
+}));

@@ -1,0 +1,14 @@
+import { defaultPath, type ImageRecipe } from '../../../members/testing/image-recipe.ts';
+import { servers } from '../servers.ts';
+
+/** docker.io/library/nats:VERSION-alpine: BusyBox, and no user of its own. */
+export const images: ImageRecipe[] = Object.entries(servers.releases).map(
+  ([version, release], index, all) => ({
+    reference: `docker.io/library/nats:${version}-alpine`,
+    isInGate: index === all.length - 1,
+    debian: { release, packages: servers.packages, version },
+    setup: ['mv /usr/sbin/nats-server /usr/local/bin/'],
+    busybox: 'all',
+    config: { Env: [`PATH=${defaultPath}`, `NATS_SERVER=${version}`], Cmd: ['nats-server'] },
+  }),
+);
