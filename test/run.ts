@@ -1,103 +1,80 @@
-import { spawnSync } from 'node:child_process';
-import { styleText } from 'node:util';
+import { globSync } from 'node:fs';
 import { example as app } from '../libs/engines/app/example.ts';
-import { servers as cassandra } from '../libs/engines/cassandra/servers.ts';
 import { servers as etcd } from '../libs/engines/etcd/servers.ts';
-import { servers as zookeeper } from '../libs/engines/zookeeper/servers.ts';
-import { ensurePrograms } from '../services/cli/toolchain/ensure.ts';
-import { programsNeeded, programVariables } from '../services/cli/toolchain/programs.ts';
-import { isSandboxTested, noteSandboxTested } from './sandbox/tested.ts';
+import { installForTests } from './install.ts';
+import { chooseParts, nodeTest, type Part, runParts } from './parts.ts';
+import { releaseParts, simulationTests, slowIntegrationTests } from './release-parts.ts';
 
-/**
- * `npm test`: everything, in the order in which a failure is cheapest to find. `npm test -- unit` (or checks,
- * servers, sandbox, pipeline, e2e, console, faults) runs one part.
- * Of the end-to-end tests it runs the short ones. `E2E=example,tls` names others, and `E2E=all` means all.
- */
+/** `npm test -- [PART…]`: every test that is quick and needs no Kubernetes. The cheapest failures come first. */
+
 const node = process.execPath;
-const { E2E: files = 'example,life,plan' } = process.env;
-const lives = files === 'all' ? {} : { LIFE: 'etcd,redis,nats,app' };
-const parts: Record<string, [title: string, command: string[]][]> = {
-  checks: [
-    ['types', ['node_modules/.bin/tsc', '--noEmit']],
-    ['types of the page', ['node_modules/.bin/tsc', '-p', 'services/console/page']],
-    ['lint and format', ['node_modules/.bin/biome', 'check', '--error-on-warnings', '.']],
-    ['rules of the project', [node, 'test/checks/run.ts']],
-    ['generated files', [node, 'deploy/generate.ts', '--check']],
-  ],
-  unit: [
-    [
-      'unit tests',
-      tests(
+
+const filesOf = (...patterns: string[]): string[] =>
+  globSync(patterns).filter((file) => ![...simulationTests, ...slowIntegrationTests].includes(file));
+
+const all: Part[] = [
+  {
+    name: 'checks',
+    about: 'types, lint, format, rules of the project, generated files',
+    commands: [
+      ['node_modules/.bin/tsc', '--noEmit'],
+      ['node_modules/.bin/tsc', '-p', 'services/console/page'],
+      ['node_modules/.bin/biome', 'check', '--error-on-warnings', '.'],
+      [node, 'test/checks/run.ts'],
+      [node, 'deploy/generate.ts', '--check'],
+    ],
+  },
+  {
+    name: 'simulation',
+    about: 'random histories of each engine',
+    commands: [nodeTest(2, simulationTests, 1_800_000)],
+    isBackground: true,
+  },
+  {
+    name: 'unit',
+    about: 'plans, parsers and start scripts',
+    commands: [
+      nodeTest(
         2,
-        'libs/**/*.test.ts',
-        'services/**/*.test.ts',
-        'test/checks/**/*.test.ts',
-        'test/e2e/{rights,run}/*.test.ts',
-        'test/faults/run/*.test.ts',
+        filesOf('{libs,services}/**/*.test.ts', 'test/{checks,e2e/rights,e2e/run,faults/run}/*.test.ts'),
       ),
     ],
-  ],
-  servers: [
-    ['servers of stores, which are installed once', [node, 'test/contract/store-programs.ts']],
-    [
-      'contract and integration tests',
-      tests(4, 'test/contract/**/*.test.ts', 'test/integration/**/*.test.ts'),
+  },
+  {
+    name: 'servers',
+    about: 'contract and integration tests on real servers, and the sandbox itself',
+    commands: [
+      [node, 'test/contract/store-programs.ts'],
+      nodeTest(5, filesOf('test/{contract,integration,sandbox}/*.test.ts')),
     ],
-  ],
-  sandbox: [['tests of the sandbox', tests(2, 'test/sandbox/*.test.ts')]],
-  // They wait more than they work.
-  pipeline: [['the pipeline, with the smallest engine', tests(4, 'test/pipeline/*.test.ts')]],
-  e2e: [['end-to-end tests', [node, 'test/e2e/main.ts', ...(files === 'all' ? [] : files.split(','))]]],
-  console: [
-    ['Chromium, which is installed once, and the page', [node, 'test/console/prepare.ts']],
-    ['the console, in a browser', tests(2, 'test/console/*.test.ts')],
-  ],
-  faults: [
-    ['faults, the quick part', [node, 'test/faults/main.ts', '--quick']],
-    ['faults, bad input', tests(1, 'test/faults/input/*.test.ts')],
-  ],
-};
+  },
+  {
+    name: 'pipeline',
+    about: 'watcher, workers and observer while they, NATS and Redis fail',
+    commands: [nodeTest(5, filesOf('test/pipeline/*.test.ts'))],
+  },
+  {
+    name: 'console',
+    about: 'the console in a browser',
+    commands: [[node, 'test/console/prepare.ts'], nodeTest(3, filesOf('test/console/*.test.ts'))],
+  },
+  {
+    name: 'e2e',
+    about: "the README's commands, and bad input to running clusters",
+    commands: [nodeTest(2, ['test/e2e/example.test.ts', 'test/faults/input/input.test.ts'])],
+  },
+  {
+    name: 'faults',
+    about: 'workers killed, frozen and cut off in the middle of a reconcile',
+    commands: [[node, 'test/faults/main.ts', '--quick', '--lanes', '3']],
+  },
+];
 
-function tests(concurrency: number, ...globs: string[]): string[] {
-  const limits = ['--import', './test/ends.ts', '--test-timeout=300000'];
-  return [node, ...limits, '--test', `--test-concurrency=${concurrency}`, ...globs];
-}
-
-const asked = process.argv.slice(2);
-const unknown = asked.filter((part) => !(part in parts));
-if (unknown.length > 0) {
-  console.error(`no such part: ${unknown.join(', ')}. There are ${Object.keys(parts).join(', ')}.`);
-  process.exit(2);
-}
-
-const needed = programsNeeded({ kube: false, nats: false, redis: false });
-// The tests bring their own Kubernetes; "npm run e2e" is for any other.
-const { KUBECONFIG, ...ownEnvironment } = process.env;
-const environment = {
-  ...lives,
-  ...ownEnvironment,
-  ...programVariables(
-    await ensurePrograms(needed, console.log, { servers: [etcd, zookeeper, cassandra, app.servers] }),
-  ),
-};
-const startedMs = performance.now();
-const secondsSince = (beganMs: number) => ((performance.now() - beganMs) / 1000).toFixed(0);
-const took: string[] = [];
-for (const part of asked.length > 0 ? asked : Object.keys(parts)) {
-  if (part === 'sandbox' && asked.length === 0 && isSandboxTested()) {
-    took.push('tests of the sandbox: not run, since it is as it was when they last passed');
-    continue;
-  }
-  for (const [title, [command = '', ...args]] of parts[part] ?? []) {
-    console.log(styleText('bold', `\n── ${title}`));
-    const beganMs = performance.now();
-    const { status } = spawnSync(command, args, { stdio: 'inherit', env: environment });
-    took.push(`${title}: ${secondsSince(beganMs)} s`);
-    if (status === 0) continue;
-    console.error(styleText('red', `${title} failed after ${secondsSince(beganMs)} s`));
-    process.exit(1);
-  }
-  if (part === 'sandbox') noteSandboxTested();
-}
-console.log(`\n${took.join('\n')}`);
-console.log(styleText('green', `All is well after ${secondsSince(startedMs)} s.`));
+const parts = chooseParts(all);
+const others = all.filter((part) => !parts.includes(part)).map(({ name }) => name);
+await runParts(parts, await installForTests([etcd, app.servers]), [
+  ...(others.length > 0 ? [`Not run: ${others.join(', ')}.`] : []),
+  'Left to .ci/run: the smoke test of every engine on four nodes.',
+  'Left to npm run test:release:',
+  ...releaseParts.map(({ name, about }) => `  ${name.padEnd(12)}${about}`),
+]);

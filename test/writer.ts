@@ -36,7 +36,6 @@ export interface Writer {
 }
 
 const writeTimeoutMs = 1000;
-const afterFailureMs = 25;
 
 /** Of so many writes, one is deleted again as soon as it is acknowledged. */
 const deletedEvery = 4;
@@ -51,11 +50,13 @@ export function startWriter(options: {
   endpoints: () => string[];
   prefix: string;
   betweenWritesMs?: number;
+  /** Each attempt is a new connection, and with a password that costs the server CPU. */
+  afterFailureMs?: number;
   /** To etcd unless told. */
   connect?: ConnectStore;
   log?: Log;
 }): Writer {
-  const { endpoints, prefix, betweenWritesMs = 3, connect = connectEtcd, log } = options;
+  const { endpoints, prefix, betweenWritesMs = 3, afterFailureMs = 25, connect = connectEtcd, log } = options;
   const acknowledged: string[] = [];
   const deleted: string[] = [];
   let writes = 0;

@@ -74,7 +74,7 @@ const keptBehind: Record<string, string[]> = {
   mongodb: ['libs/engines', 'test'],
   mysql2: ['libs/engines', 'test'],
   pg: ['libs/engines', 'test'],
-  '@grpc/': ['libs/engines', 'test/kubelet'],
+  '@grpc/': ['libs/engines', 'test/kubernetes'],
   'prom-client': ['libs/service', 'services'],
   '@aws-sdk/': ['libs/store'],
   '@azure/': ['libs/store', 'test'],

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { Redis } from 'ioredis';
 import { connectBus } from '../../libs/bus/bus.ts';
 import { createTestLog } from '../log.ts';
 import { until } from '../wait.ts';
@@ -25,7 +24,7 @@ export async function checkCanary(stage: Stage): Promise<string[]> {
 async function everythingSaid(stage: Stage): Promise<Map<string, string>> {
   return new Map([
     ...(await streams(stage)),
-    ['Redis', await redis(stage)],
+    ['Redis', await stage.operator.dumpRedis()],
     ...(await logs(stage)),
     ...(await metrics(stage)),
     ['Kubernetes Events', JSON.stringify(await stage.list('events'))],
@@ -57,26 +56,6 @@ async function streams(stage: Stage): Promise<[string, string][]> {
     return await Promise.all(texts);
   } finally {
     await bus.close();
-  }
-}
-
-/** Every key with all that is in it, whatever its type. */
-async function redis(stage: Stage): Promise<string> {
-  const client = new Redis(stage.operator.redisUrl);
-  try {
-    const read: Record<string, (key: string) => Promise<unknown>> = {
-      string: (key) => client.get(key),
-      hash: (key) => client.hgetall(key),
-      list: (key) => client.lrange(key, 0, -1),
-      set: (key) => client.smembers(key),
-      zset: (key) => client.zrange(key, '0', '-1'),
-      stream: (key) => client.xrange(key, '-', '+'),
-    };
-    const keys = await client.keys('*');
-    const values = keys.map(async (key) => [key, await read[await client.type(key)]?.(key)]);
-    return JSON.stringify(await Promise.all(values));
-  } finally {
-    client.disconnect();
   }
 }
 

@@ -18,7 +18,7 @@ const members = [1, 2, 3].map((number) => `${name}-${number}`);
 
 const limitMs = { sandbox: 20_000, real: 60_000 };
 
-const seen = await openStage();
+const seen = await openStage({ servers: [example.servers] });
 const { stage, watched } = seen;
 const cluster = adoptCluster(seen, { after }, name, {});
 

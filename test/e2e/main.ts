@@ -49,7 +49,7 @@ const filesAtOnce = { sandbox: 3, real: 2 };
  */
 const alone: Record<'sandbox' | 'real', string[]> = {
   sandbox: ['cassandra'],
-  real: ['life', 'interrupted', 'installed', 'node', 'operator-upgrade'],
+  real: ['life', 'smoke', 'interrupted', 'installed', 'node', 'operator-upgrade'],
 };
 
 /**
@@ -59,7 +59,7 @@ const alone: Record<'sandbox' | 'real', string[]> = {
 const last = ['console', 'sizes'];
 
 /** Beside each other, these leave their members too little of two cores. Who names files has thought of that. */
-const heavy = ['life', 'pages', 'kafka', 'cassandra'];
+const heavy = ['life', 'smoke', 'pages', 'kafka', 'cassandra'];
 
 const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file));
 
@@ -74,15 +74,17 @@ const sandboxOnly = [
 
 async function runWanted(
   files: string[],
-  only: string[],
+  { only, except }: Options,
   kubernetes: 'sandbox' | 'real',
 ): Promise<FileResult[]> {
-  const unknown = only.filter((name) => !files.some((file) => nameOf(file) === name));
+  const unknown = [...only, ...except].filter((name) => !files.some((file) => nameOf(file) === name));
   if (unknown.length > 0) throw new Error(`no such test file: ${unknown.join(', ')}`);
   const isAsked = (name: string) =>
     only.length === 0 ? kubernetes === 'sandbox' || !sandboxOnly.includes(name) : only.includes(name);
   // What takes longest begins first, so that nothing is left to run alone at the end.
-  const wanted = files.filter((file) => isAsked(nameOf(file)) && !last.includes(nameOf(file))).sort();
+  const wanted = files
+    .filter((file) => isAsked(nameOf(file)) && ![...last, ...except].includes(nameOf(file)))
+    .sort();
   wanted.sort((a, b) => Number(isLong(b)) - Number(isLong(a)));
   const isAlone = (file: string) =>
     [...alone[kubernetes], ...(only.length === 0 ? heavy : [])].includes(nameOf(file));
@@ -93,11 +95,11 @@ async function runWanted(
   ]);
 }
 
-async function runInSandbox({ only }: Options): Promise<FileResult[]> {
+async function runInSandbox(options: Options): Promise<FileResult[]> {
   const sandbox = await timed('start', startSandbox);
   try {
     writeBench(sandbox.bench);
-    return await runWanted(globSync('test/e2e/*.test.ts'), only, 'sandbox');
+    return await runWanted(globSync('test/e2e/*.test.ts'), options, 'sandbox');
   } finally {
     await timed('stop', sandbox.stop);
   }
@@ -119,7 +121,7 @@ async function checkRights(kubectl: Kubectl, auditLog: string, isWhole: boolean)
 }
 
 async function runOnReal(options: Options, kubeconfig: string): Promise<FileResult[]> {
-  const { image, nextImage, helmArguments, auditLog, only } = options;
+  const { image, nextImage, auditLog, only } = options;
   const kubectl = createKubectl(process.env['KUBECTL'] ?? 'kubectl', kubeconfig);
   const helm = createHelm(process.env['HELM'] ?? 'helm', kubeconfig);
   process.env[runVariable] = randomBytes(4).toString('hex');
@@ -128,12 +130,12 @@ async function runOnReal(options: Options, kubeconfig: string): Promise<FileResu
     title(`Installing ${image} with the chart`);
     await timed('install', async () => {
       await assertPodsReachable(kubectl);
-      await install(kubectl, helm, chartArguments(image, helmArguments));
+      await install(kubectl, helm, chartArguments(options));
     });
     console.log(await helm('status', releaseName, '--namespace', operatorNamespace));
     writeBench({ kubernetes: 'real', kubeconfig, operatorNamespace, image, nextImage });
     const files = globSync(['test/e2e/*.test.ts', 'test/e2e/real/*.test.ts']);
-    const results = await runWanted(files, only, 'real');
+    const results = await runWanted(files, options, 'real');
     if (auditLog !== undefined) results.push(await checkRights(kubectl, auditLog, only.length === 0));
     for (const name of last.filter((each) => only.length === 0 || only.includes(each))) {
       const file = files.filter((each) => nameOf(each) === name);

@@ -6,6 +6,7 @@ import type { Servers } from '../../libs/engine/servers.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { until } from '../wait.ts';
 import { type Bench, readBench } from './bench/bench.ts';
+import { allServers } from './bench/sandbox.ts';
 import { type Place, startPlace } from './bench/start.ts';
 import { checkCanary } from './canary.ts';
 import { clusterKinds } from './kinds.ts';
@@ -31,15 +32,17 @@ export interface Stage extends Omit<Place, 'kubectl' | 'end'> {
 /**
  * Opens a stage for the tests of this file, and a watch of all that happens on it; both end after the last test.
  * What it is on is said by the environment (`readBench`). A file that `killsServices` gets a sandbox of its own in place
- * of the shared one. So does one that needs `more` servers than that has.
+ * of the shared one. So does one that needs `more` servers than that has. A sandbox of its own has only the `servers` that
+ * are named, since each is downloaded first.
  */
 export async function openStage({
   killsServices = false,
+  servers = allServers,
   more = [] as Servers[],
 } = {}): Promise<{ stage: Stage; watched: Watched }> {
   const shared = readBench();
   const isOwn = (killsServices || more.length > 0) && shared?.kubernetes === 'sandbox';
-  const stage = await startStage(isOwn ? undefined : shared, more);
+  const stage = await startStage(isOwn ? undefined : shared, [...servers, ...more]);
   const watched = watch(stage);
   after(async () => {
     await watched.stop();
@@ -52,9 +55,9 @@ export async function openStage({
   return { stage, watched };
 }
 
-async function startStage(bench: Bench | undefined, more: Servers[]): Promise<Stage> {
+async function startStage(bench: Bench | undefined, servers: Servers[]): Promise<Stage> {
   const file = basename(process.argv[1] ?? 'test').replace(/\.test\.ts$/, '');
-  const place = await startPlace(bench, `e2e-${file}-${randomBytes(2).toString('hex')}`, more);
+  const place = await startPlace(bench, `e2e-${file}-${randomBytes(2).toString('hex')}`, servers);
   try {
     await untilServed(place);
   } catch (error) {

@@ -6,7 +6,8 @@ import { engineOf, engines } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { nameProblem } from '../../libs/members/names.ts';
 import { helm, objectsIn, render, workloadsOf } from '../chart.ts';
-import { readShown, type Shown, tableOf } from '../e2e/lives/shown.ts';
+import { allLives } from '../e2e/lives/all.ts';
+import { columns, withRow } from '../e2e/lives/readme-table.ts';
 
 /** What the documentation shows is what the chart takes; commands for a cluster are for the end-to-end tests. */
 const pages = ['README.md', ...globSync('docs/*.md').sort()].map((path) => ({
@@ -91,14 +92,19 @@ describe('documentation', () => {
     }
   });
 
-  test('the README has the table of what the lives have shown', () => {
-    const shown = readShown();
-    assert.ok(readFileSync('README.md', 'utf8').includes(`\n${tableOf(shown)}\n`), tableOf(shown));
-    const row = (chapters: Shown['chapters']) =>
-      tableOf([{ engine: 'etcd', kubernetes: 'real', chapters }]).split('\n')[2];
-    assert.equal(
-      row({ 'it is created': true, 'it grows': true, 'it is upgraded, one member after another': false }),
-      '| [etcd](docs/etcd.md) | ✓ | – | – | **failed** | – | – | – | Kubernetes |',
+  test("every engine has a lifecycle test, whose results become its row in the README's table", () => {
+    assert.deepEqual(new Set(Object.values(allLives).map(({ engine }) => engine)), new Set(engineNames));
+    const readme = readFileSync('README.md', 'utf8');
+    assert.ok(readme.includes(`| Database | ${Object.keys(columns).join(' | ')} | Shown on |\n`));
+    const results = {
+      'it is created': true,
+      'it grows': true,
+      'it is upgraded, one member after another': false,
+    };
+    const changed = withRow(readme, 'etcd', [results], 'here').split('\n');
+    assert.deepEqual(
+      changed.filter((line) => !readme.includes(line)),
+      ['| [etcd](docs/etcd.md) | ✓ | – | – | **failed** | – | – | – | here |'],
     );
   });
 

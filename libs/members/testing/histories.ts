@@ -85,8 +85,6 @@ export async function tellStories<Spec, Told extends Story<Spec>>(
         seed,
         numRuns,
         ...(process.env['STORY'] && { path: process.env['STORY'], endOnFailure: true }),
-        // Where the machine is busy, fewer stories are told.
-        interruptAfterTimeLimit: Number(process.env['LIMIT_MS'] ?? 60_000),
       },
       reporter(result) {
         if (!result.failed) return;

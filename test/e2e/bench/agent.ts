@@ -2,8 +2,8 @@ import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { Kubectl } from './kubectl.ts';
 import { containerIdOf, type Node } from './node.ts';
 
-/** An image that tests need in any case, and that has a shell and `grep`. */
-export const agentImage = 'quay.io/coreos/etcd:v3.4.23';
+/** An image that tests need in any case, and that has a shell, `grep` and `nsenter`. */
+export const agentImage = 'docker.io/library/redis:8.0.2';
 
 /**
  * The nodes of any Kubernetes that admits privileged pods: a pod on each node where something is asked for, in the

@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { Kubectl } from './kubectl.ts';
 import { type Operator, parseLog, type Service, type ServiceLine } from './operator.ts';
+import { dumpRedis } from './redis-dump.ts';
 
 const selectorOf = (component: string) =>
   `app.kubernetes.io/name=quorate,app.kubernetes.io/component=${component}`;
@@ -9,8 +10,11 @@ const selectorOf = (component: string) =>
 export async function clusterOperator(kubectl: Kubectl, namespace: string): Promise<Operator> {
   const here = ['--namespace', namespace];
 
+  // With `size: small` one pod is all three services.
+  const [small] = await kubectl.list('statefulsets', ...here, '-l', selectorOf('operator'));
+
   const podsOf = async (service: Service): Promise<KubeObject[]> => {
-    const pods = await kubectl.list('pods', ...here, '-l', selectorOf(service));
+    const pods = await kubectl.list('pods', ...here, '-l', selectorOf(small ? 'operator' : service));
     return pods.filter((pod) => pod.metadata.deletionTimestamp === undefined && isRunning(pod));
   };
 
@@ -35,7 +39,12 @@ export async function clusterOperator(kubectl: Kubectl, namespace: string): Prom
 
   return {
     natsUrl: await serviceUrl('nats'),
-    redisUrl: await serviceUrl('redis'),
+    async dumpRedis() {
+      if (!small) return dumpRedis(await serviceUrl('redis'));
+      // No other pod may connect to it. Its append-only files have every write.
+      const container = [`statefulset/${small.metadata.name}`, '--container', 'redis'];
+      return kubectl.run('exec', ...here, ...container, '--', 'sh', '-c', 'cat /data/appendonlydir/*');
+    },
     async metricsUrls(service) {
       return (await podsOf(service)).map(
         (pod) => `http://${(pod['status'] as PodStatus).podIP}:8080/metrics`,

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { SandboxBench } from './bench.ts';
 import { type Operator, parseLog, type Service } from './operator.ts';
+import { dumpRedis } from './redis-dump.ts';
 
 const names: Record<Service, RegExp> = {
   watcher: /^watcher$/,
@@ -18,7 +19,7 @@ export function machineOperator({ natsUrl, redisUrl, processes }: SandboxBench):
   };
   return {
     natsUrl,
-    redisUrl,
+    dumpRedis: () => dumpRedis(redisUrl),
     logs,
     async metricsUrls(service) {
       const ports = [...(await logs(service)).values()].map(

@@ -11,7 +11,8 @@ export interface ServiceLine {
 /** Quorate itself, wherever it runs: on this machine or in the cluster. All test files use it, so none may break it. */
 export interface Operator {
   readonly natsUrl: string;
-  readonly redisUrl: string;
+  /** All that its Redis holds, as text. */
+  dumpRedis(): Promise<string>;
   /** Where the service's processes tell their metrics. */
   metricsUrls(service: Service): Promise<string[]>;
   /** What the service's processes have logged, by the name of each that runs. */

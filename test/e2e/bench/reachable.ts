@@ -5,18 +5,18 @@ import { agentImage } from './agent.ts';
 import { testNamespaceLabels } from './bench.ts';
 import type { Kubectl } from './kubectl.ts';
 
-const port = 2379;
+const port = 6379;
 
-/** Throws where this machine does not reach pods by their addresses, which the tests' clients of etcd have to. */
+/** Throws where this machine does not reach pods by their addresses, which the tests' clients have to. */
 export async function assertPodsReachable(kubectl: Kubectl): Promise<void> {
   const namespace = `e2e-reachable-${randomBytes(2).toString('hex')}`;
   const here = ['--namespace', namespace];
   const metadata = { name: namespace, labels: testNamespaceLabels() };
   await kubectl.feed('create', { apiVersion: 'v1', kind: 'Namespace', metadata });
   try {
-    await kubectl.feed('create', etcdPod, ...here);
-    await kubectl.run('wait', '--for=condition=Ready', 'pod/etcd', '--timeout=120s', ...here);
-    const pod = await kubectl.get('pod', 'etcd', ...here);
+    await kubectl.feed('create', serverPod, ...here);
+    await kubectl.run('wait', '--for=condition=Ready', 'pod/server', '--timeout=120s', ...here);
+    const pod = await kubectl.get('pod', 'server', ...here);
     const { podIP = '' } = (pod?.['status'] ?? {}) as { podIP?: string };
     await until('the pod answers', () => accepts(podIP), 5_000).catch((cause: unknown) => {
       throw new Error(
@@ -29,21 +29,17 @@ export async function assertPodsReachable(kubectl: Kubectl): Promise<void> {
   }
 }
 
-const etcdPod = {
+const serverPod = {
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: 'etcd' },
+  metadata: { name: 'server' },
   spec: {
     terminationGracePeriodSeconds: 0,
     containers: [
       {
-        name: 'etcd',
+        name: 'server',
         image: agentImage,
-        command: [
-          'etcd',
-          `--listen-client-urls=http://0.0.0.0:${port}`,
-          `--advertise-client-urls=http://x:${port}`,
-        ],
+        command: ['redis-server'],
         readinessProbe: { tcpSocket: { port }, periodSeconds: 1 },
       },
     ],

@@ -23,8 +23,10 @@ export interface Sandbox {
   stop(): Promise<void>;
 }
 
-/** Starts a sandbox and Quorate for it on this machine. It offers each database in two versions, to upgrade, and `more`. */
-export async function startSandbox(more: Servers[] = []): Promise<Sandbox> {
+export const allServers = [etcd, redis, postgres, mysql, mongodb, zookeeper, kafka, cassandra, nats];
+
+/** Starts a sandbox and Quorate for it on this machine. It offers each of these databases in two versions, to upgrade. */
+export async function startSandbox(servers: Servers[] = allServers): Promise<Sandbox> {
   const { paths, missing } = await findPrograms(programsNeeded({ kube: false, nats: false, redis: false }));
   if (missing.length > 0)
     throw new Error(`missing programs: ${missing.join(', ')}; "npm test" installs them`);
@@ -37,18 +39,7 @@ export async function startSandbox(more: Servers[] = []): Promise<Sandbox> {
       programs: paths,
       // With ports for metrics, which are searched for secrets.
       environment: { ...environment, QUORATE_HTTP_PORT: '0' },
-      images: await everyImage([
-        etcd,
-        redis,
-        postgres,
-        mysql,
-        mongodb,
-        zookeeper,
-        kafka,
-        cassandra,
-        nats,
-        ...more,
-      ]),
+      images: await everyImage(servers),
     });
     return {
       bench: benchOf(stack),

@@ -29,26 +29,26 @@ export interface Place {
 
 type Ends = (() => Promise<unknown>)[];
 
-/** Makes a namespace on the bench, or on a sandbox of its own with `more` servers. Leaves nothing behind where it fails. */
+/** Makes a namespace on the bench, or on a sandbox of its own with these servers. Leaves nothing behind where it fails. */
 export async function startPlace(
   given: Bench | undefined,
   namespace: string,
-  more: Servers[] = [],
+  servers?: Servers[],
 ): Promise<Place> {
   const ends: Ends = [];
   const end = async () => {
     for (const each of ends.splice(0).reverse()) await each();
   };
   try {
-    return { ...(await enter(given ?? (await startOwn(ends, more)), namespace, ends)), end };
+    return { ...(await enter(given ?? (await startOwn(ends, servers)), namespace, ends)), end };
   } catch (error) {
     await end();
     throw error;
   }
 }
 
-async function startOwn(ends: Ends, more: Servers[]): Promise<Bench> {
-  const { bench, stop } = await startSandbox(more);
+async function startOwn(ends: Ends, servers?: Servers[]): Promise<Bench> {
+  const { bench, stop } = await startSandbox(servers);
   ends.push(stop);
   return bench;
 }

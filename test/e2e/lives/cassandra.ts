@@ -10,6 +10,7 @@ import { entriesOf } from '../../../libs/members/password.ts';
 import type { Store } from '../../writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import { conditionOf } from '../stage.ts';
+import { cpuShare } from './cpu-share.ts';
 import type { Life } from './life.ts';
 import { addressesOf, type Living, uidsOf } from './living.ts';
 
@@ -25,6 +26,15 @@ let password = 'known to the test';
 /** That of Quorate's own user, who alone may read settings. */
 let ownPassword = '';
 
+/** Shorter waits for gossip, and less CPU for the JIT compiler and bcrypt. */
+const quickStart = [
+  '-Dcassandra.ring_delay_ms=10000',
+  '-Dcassandra.broadcast_interval_ms=10000',
+  '-Dcassandra.skip_wait_for_gossip_to_settle=0',
+  '-Dcassandra.auth_bcrypt_gensalt_log2_rounds=4',
+  '-XX:TieredStopAtLevel=1',
+];
+
 export const cassandraLife: Life = {
   engine: 'cassandra',
   needs: [secretWith(secret, password), secretWith(ofReports, 'of reports')],
@@ -32,12 +42,14 @@ export const cassandraLife: Life = {
     ...{ version: older, members: 3, storage: { size: '1Gi' } },
     racks: ['a', 'b', 'c'].map((name) => ({ name })),
     ...{ password: { secret }, users: [{ name: 'reports', secret: ofReports }] },
-    pod: { env: canaryEnvironment },
+    pod: {
+      env: [...canaryEnvironment, { name: 'JVM_EXTRA_OPTS', value: quickStart.join(' ') }],
+      resources: { limits: { memory: '1Gi', cpu: '3' }, requests: cpuShare },
+    },
   },
   members: 3,
   growth: { spec: { members: 4 }, members: 4, back: { members: 3 } },
   copy: { spec: { members: 2 }, members: 2 },
-  isDrilledAlone: true,
   isSlow: true,
   upgrade: { spec: { version: newer }, version: newer },
   configChange: {
@@ -55,7 +67,7 @@ export const cassandraLife: Life = {
     },
   },
   port: 9042,
-  hasTls: 'alone',
+  hasTls: true,
   connect: connectMember,
   also: {
     async 'it is created'(living) {

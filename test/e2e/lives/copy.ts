@@ -5,51 +5,78 @@ import { conditionOf } from '../stage.ts';
 import { isReady } from '../watched.ts';
 import { addressesOf, type Living, uidsOf } from './living.ts';
 
-/** The chapter of engines whose data can be copied: clients write on, and another cluster has all that was promised by then. */
-export async function becomesAnother(living: Living): Promise<void> {
-  const { life, isAlone, seen, name, writers, until, kind } = living;
+/** A cluster that was restored from a backup. */
+interface Copy {
+  name: string;
+  /** The name of the Backup and of the Restore. */
+  backup: string;
+  /** The PVC that holds the backup. */
+  claim: string;
+  /** Waits until it is healthy, and reads every write that was acknowledged before the backup. */
+  verify(): Promise<void>;
+}
+
+/** Backs the cluster up while clients write, and restores that into a new cluster. */
+export async function restoreCopy({ life, seen, name, writers, until }: Living): Promise<Copy> {
   const { copy, port } = life;
-  if (!copy) throw new Error(`${name} is not to be copied`);
-  const { kubectl, apply, get } = seen.stage;
+  const { apply } = seen.stage;
   const [backup, again, claim] = [`${name}-kept`, `${name}-again`, `${name}-backups`];
-  const own = (of: string, spec: object) =>
-    apply({ apiVersion: 'quorate.io/v1alpha1', kind: of, metadata: { name: backup }, spec });
-  const isComplete = async (of: string) => conditionOf(await get(of, backup), 'Complete')?.status === 'True';
+  const complete = async (kind: string, spec: object) => {
+    await apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: backup }, spec });
+    await untilComplete({ seen, until }, kind, backup);
+  };
   await apply({
     ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: claim } },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   });
   const promised = [...writers].map(([member, writer]) => ({ member, verify: writer.remember() }));
   const cluster = { kind: engineOf(life.engine)?.resource.kind, name };
-  await own('Backup', { cluster, to: { claim: { name: claim } } });
-  await until('the backup is complete', () => isComplete('backups.quorate.io'));
-  await own('Restore', { backup, cluster: { name: again, spec: copy.spec } });
-  if (!life.isDrilledAlone) await isProven(living, backup);
-  await until('the other cluster is there', () => isComplete('restores.quorate.io'));
+  await complete('Backup', { cluster, to: { claim: { name: claim } } });
+  await complete('Restore', { backup, cluster: { name: again, spec: copy.spec } });
   const pods = () => seen.watched.pods(again);
-  // While slots move between shards, who lists the keys of all of them may miss one.
-  const rests = () => seen.watched.decisions(again).at(-1)?.plan?.reason === 'Healthy';
-  const isWhole = () => pods().length === copy.members && pods().every(isReady) && rests();
-  await until('it has all its members, and rests', isWhole);
-  const hasAll = async () => {
-    for (const { member, verify } of promised) {
-      const heirs = pods().filter(
+  // While slots move between shards, a client that lists the keys of all of them may miss one.
+  const isHealthy = () => seen.watched.decisions(again).at(-1)?.plan?.reason === 'Healthy';
+  const isWhole = () => pods().length === copy.members && pods().every(isReady) && isHealthy();
+  async function verify(): Promise<void> {
+    await until(`${again} has all its members, and is healthy`, isWhole);
+    for (const { member, verify: verifyAt } of promised) {
+      const holders = pods().filter(
         ({ metadata }) => member === '' || metadata.name === member.replace(name, again),
       );
-      await verify(addressesOf(heirs, port));
+      await verifyAt(addressesOf(holders, port));
     }
-  };
-  await hasAll();
-  if (life.isEachAlone) await isNotReplaced(living, { backup, again });
-  else if (isAlone || !life.isSlow) {
-    await isReplaced(living, { backup, again });
-    await until('it has all its members again, and rests', isWhole);
-    await hasAll();
   }
-  await kubectl('delete', kind, again, '--wait=false');
-  if (life.isDrilledAlone && isAlone) await isProven(living, backup);
+  return { name: again, backup, claim, verify };
+}
+
+/** Restores a backup into a new cluster, over a running one, and in a drill. */
+export async function becomesAnother(living: Living): Promise<void> {
+  const { kubectl } = living.seen.stage;
+  const { name: again, backup, claim, verify } = await restoreCopy(living);
+  await verify();
+  if (living.life.isEachAlone) await isNotReplaced(living, { backup, again });
+  else {
+    await isReplaced(living, { backup, again });
+    await verify();
+  }
+  await kubectl('delete', living.kind, again, '--wait=false');
+  await isProven(living, backup);
   await kubectl('delete', 'backups.quorate.io,restores.quorate.io', backup);
   await kubectl('delete', 'pvc', claim, '--wait=false');
+}
+
+/** Waits for a Backup or Restore. `kubectl wait` watches it, where polling would take CPU from the databases. */
+async function untilComplete(
+  { seen: { stage }, until }: Pick<Living, 'seen' | 'until'>,
+  kind: string,
+  name: string,
+): Promise<void> {
+  const object = `${kind.toLowerCase()}s.quorate.io/${name}`;
+  const wait = () =>
+    stage.kubectl('wait', '--for=condition=Complete', object, '--timeout=60s').catch(() => '');
+  await until(`${object} is complete`, wait).catch(async (cause: unknown) => {
+    throw new Error(await stage.kubectl('describe', object), { cause });
+  });
 }
 
 /** A drill reads what it has restored, and tells how much there is. */
@@ -81,19 +108,17 @@ async function isNotReplaced(
 
 /** The backup replaces all that the other cluster has: new members have it, and what was there is put aside. */
 async function isReplaced(
-  { seen: { stage, watched }, until }: Living,
+  { seen, until }: Living,
   { backup, again }: { backup: string; again: string },
 ): Promise<void> {
+  const { stage, watched } = seen;
   const claims = uidsOf(watched.claims(again));
   const name = `${again}-replaced`;
   await stage.apply({
     ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Restore', metadata: { name } },
     spec: { backup, cluster: { name: again, replace: true } },
   });
-  await until('its data is replaced', async () => {
-    const restore = await stage.get('restores.quorate.io', name);
-    return conditionOf(restore, 'Complete')?.status === 'True';
-  });
+  await untilComplete({ seen, until }, 'Restore', name);
   const aside = watched.claims(again).filter(({ metadata }) => metadata.labels?.[labels.keepUntil]);
   assert.deepEqual(uidsOf(aside), claims, 'what it had is kept for a while');
   await stage.kubectl('delete', 'restores.quorate.io', name);

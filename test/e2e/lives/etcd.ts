@@ -30,7 +30,7 @@ export const etcdLife: Life = {
     },
   },
   port: 2379,
-  hasTls: 'alone',
+  hasTls: true,
   connect: (endpoint, { timeoutMs, tls }) =>
     connectEtcd(endpoint, { timeoutMs, tls: tls && { ...tls, certificate: '', key: '' } }),
   leader: 'leader',

@@ -88,7 +88,7 @@ export const kafkaLife: Life = {
   },
   services: (members, spec) => ('externalAccess' in spec ? 3 + members : 2),
   port: ports.client,
-  hasTls: 'alone',
+  hasTls: true,
   withTls: {
     users: [{ name: writer.name, secret, reads: ['kept', 'stream'], writes: ['kept', 'stream'] }],
     externalAccess: { type: 'LoadBalancer', host: 'kafka.example' },

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, type TestContext, test } from 'node:test';
 import type { Decision } from '../../../libs/engine/decision.ts';
+import { messageOf } from '../../../libs/errors/catalogue.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/credentials.ts';
 import type { Store } from '../../writer.ts';
@@ -11,7 +12,7 @@ import { containerOf } from '../watched.ts';
 import { type ConfigChange, takesConfig } from './config.ts';
 import { becomesAnother } from './copy.ts';
 import { type Living, living, podName, uidsOf } from './living.ts';
-import type { Shown } from './shown.ts';
+import type { Results } from './readme-table.ts';
 import { turnsToTls } from './tls.ts';
 import { isHadBack } from './undo.ts';
 import { hasUsers, type User } from './users.ts';
@@ -33,25 +34,25 @@ export interface Life {
   growth: { spec: object; members: number; back: object };
   /** What makes it run another version, which stands in its members' image. */
   upgrade: { spec: object; version: string };
+  /** What selects the version that the smoke test runs, if that is not the one of `upgrade`. */
+  inGate?: object;
   /** Other settings for its `spec.config`. */
   configChange?: ConfigChange;
-  /** Each start of a member takes long. So its pods get another setting together with the version, and beside others it tells less. */
+  /** Each start of a member takes long. So its pods get another setting together with the version. */
   isSlow?: true;
   /** How many services it has; two, if absent. */
   services?(members: number, spec: object): number;
   /** Where clients come to, and how they write and read. */
   port: number;
   connect(endpoint: string, options: { timeoutMs: number; tls?: TrustedName | undefined }): Store;
-  /** Its members speak TLS where its spec asks for that with `tls: {}`. To turn to it may take too long beside others. */
-  hasTls?: true | 'alone';
+  /** Its members speak TLS where its spec asks for that with `tls: {}`. */
+  hasTls?: true;
   /** What its spec gets together with that. */
   withTls?: object;
   /** Changes something in the database of a user, where its spec can have users; rejects if that may not come. */
   changeAs?(endpoint: string, user: User): Promise<void>;
-  /** What the cluster that a backup becomes has of its own, and how many members that makes. Without it, none is made. */
-  copy?: { spec: object; members: number };
-  /** Its drill has so many members that it takes too long beside others. */
-  isDrilledAlone?: true;
+  /** What the cluster that a backup becomes has of its own, and how many members that makes. */
+  copy: { spec: object; members: number };
   /** Who is struck first, in the engine's word for its role; without that, the first member. */
   leader?: string;
   /** Each member has data that no other one has: it has a client of its own, and what was on a lost disk is lost. */
@@ -67,7 +68,7 @@ export type Chapter = keyof typeof chapters;
 const labelled = { pod: { labels: { team: 'shop' } } };
 const hasLabel = ({ metadata }: KubeObject) => metadata.labels?.['team'] === 'shop';
 
-const chapters = {
+export const chapters = {
   async 'it is created'({ life, apply, rests, seen }: Living) {
     for (const object of life.needs ?? []) await seen.stage.apply(object);
     await apply(life.spec);
@@ -150,26 +151,17 @@ const chapters = {
   'it is deleted by mistake and applied again: it has its data': isHadBack,
 } satisfies Record<string, (living: Living) => Promise<void>>;
 
-/**
- * What a life does not have. Where each start takes long and others are told beside it, also what most others tell, or another of its own
- * chapters.
- */
-function isLeftOut(chapter: Chapter, life: Life, isAlone: boolean): boolean {
-  const { configChange, copy, changeAs, hasTls, isSlow } = life;
+/** Whether an engine has no such phase. */
+function isLeftOut(chapter: Chapter, { configChange, changeAs, hasTls, isSlow }: Life): boolean {
   switch (chapter) {
     case 'a setting of the database is changed: each member has it':
-      return !configChange || (isSlow === true && !isAlone);
-    case 'a backup of it becomes another cluster':
-      return !copy;
+      return !configChange;
     case 'it has users and databases of their own':
       return !changeAs;
     case 'a setting of its pods is changed: one after another gets it':
       return isSlow === true;
     case 'it turns to TLS while it serves':
-      return !hasTls || (hasTls === 'alone' && !isAlone);
-    case 'a process is killed: it is started again in its pod':
-    case 'all pods and services are lost at once: it returns with its data':
-      return isSlow === true && !isAlone;
+      return !hasTls;
     default:
       return false;
   }
@@ -179,21 +171,21 @@ function isLeftOut(chapter: Chapter, life: Life, isAlone: boolean): boolean {
  * Tells all chapters of one life in their order; after one that failed there is nothing to go on with.
  * Answers whether each chapter has passed so far.
  */
-export function tellLife(seen: Seen, name: string, life: Life, isAlone: boolean): Shown['chapters'] {
-  const passed: Shown['chapters'] = {};
-  const cluster = living(seen, name, life, isAlone);
+export function tellLife(seen: Seen, name: string, life: Life): Results {
+  const passed: Results = {};
+  const cluster = living(seen, name, life);
   const tell = storyteller();
   let clients: ReturnType<NonNullable<Life['beside']>> | undefined;
   after(() => clients?.stop());
+  after(cluster.remove);
   for (const [chapter, happens] of Object.entries(chapters)) {
-    if (isLeftOut(chapter as Chapter, life, isAlone)) continue;
+    if (isLeftOut(chapter as Chapter, life)) continue;
     passed[chapter as Chapter] = false;
     tell(chapter, async (t) => {
       const begun = seen.watched.decisions(name).length;
       await happens(cluster);
       await cluster.servesAll();
-      const pausesMs = [...cluster.writers.values()].map((writer) => writer.takePauseMs());
-      t.diagnostic(`the longest pause of writes: ${(Math.max(...pausesMs) / 1000).toFixed(1)} s`);
+      t.diagnostic(cluster.takePause());
       clients ??= life.beside?.(cluster);
       if (clients) t.diagnostic(await clients.verify());
       await life.also?.[chapter as Chapter]?.(cluster, (step) =>
@@ -224,7 +216,12 @@ export function storyteller(): (what: string, tell: (t: TestContext) => Promise<
     void test(what, { timeout: 1_200_000 }, async (t) => {
       if (isOver) return t.skip('a chapter before it failed');
       isOver = true;
-      await tell(t);
+      // The reporter holds back every suite until those before it have ended, which may take an hour.
+      await tell(t).catch((error: unknown) => {
+        console.log(`FAILED ${t.fullName}: ${messageOf(error)}`);
+        throw error;
+      });
+      console.log(`passed ${t.fullName}`);
       isOver = false;
     });
 }

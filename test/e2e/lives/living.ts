@@ -17,8 +17,8 @@ import type { Life } from './life.ts';
 /** A cluster in the middle of its life. */
 export type Living = ReturnType<typeof living>;
 
-/** What the chapters do to a cluster, and see of it. Clients write to it from here on. `isAlone`: no other life is told beside it. */
-export function living(seen: Seen, name: string, life: Life, isAlone = true, hasWriters = true) {
+/** What the chapters do to a cluster, and see of it. Clients write to it from here on. */
+export function living(seen: Seen, name: string, life: Life, hasWriters = true) {
   const { stage, watched } = seen;
   const engine = engineOf(life.engine);
   if (!engine) throw new Error(`there is no engine ${life.engine}`);
@@ -69,7 +69,10 @@ export function living(seen: Seen, name: string, life: Life, isAlone = true, has
   const write = (member: string) => {
     const connect: ConnectStore = (endpoint, options) => life.connect(endpoint, { ...options, tls: trusted });
     const place = { endpoints: () => endpointsOf(member), connect };
-    writers.set(member, startWriter({ ...place, prefix: `${name}/${++begun}/`, betweenWritesMs: 50 }));
+    writers.set(
+      member,
+      startWriter({ ...place, prefix: `${name}/${++begun}/`, betweenWritesMs: 100, afterFailureMs: 150 }),
+    );
   };
   const numbers = Array.from({ length: life.members }, (_, index) => `${name}-${index}`);
   if (hasWriters) for (const member of life.isEachAlone ? numbers : ['']) write(member);
@@ -87,7 +90,6 @@ export function living(seen: Seen, name: string, life: Life, isAlone = true, has
 
   return {
     ...{
-      isAlone,
       seen,
       name,
       life,
@@ -99,6 +101,11 @@ export function living(seen: Seen, name: string, life: Life, isAlone = true, has
       servesAll,
     },
     writers,
+    /** The longest pause of writes since the last call, as a line for the report. */
+    takePause(): string {
+      const pausesMs = [...writers.values()].map((writer) => writer.takePauseMs());
+      return `the longest pause of writes: ${(Math.max(...pausesMs) / 1000).toFixed(1)} s`;
+    },
     /** Clients read again what applications are told. Answers whether they are told to come with TLS. */
     async readBinding(): Promise<boolean> {
       const { 'ca.crt': authority } = entriesOf(await stage.get('secret', `${name}-app`));
@@ -167,6 +174,13 @@ export function living(seen: Seen, name: string, life: Life, isAlone = true, has
       });
     },
 
+    /** Deletes it and its copies, also after a failure: they would take the CPU that the next engine needs. */
+    async remove() {
+      await stop();
+      const names = [name, `${name}-again`, `${name}-drill`];
+      await stage.kubectl('delete', `${plural}.${group}`, ...names, '--ignore-not-found', '--wait=false');
+    },
+
     /** Ends the writing. */
     async finish() {
       await servesAll();
@@ -178,8 +192,7 @@ export function living(seen: Seen, name: string, life: Life, isAlone = true, has
 }
 
 /** The same for a story that has clients of its own. */
-export const watchedLife = (seen: Seen, name: string, life: Life): Living =>
-  living(seen, name, life, true, false);
+export const watchedLife = (seen: Seen, name: string, life: Life): Living => living(seen, name, life, false);
 
 /** Where clients reach these members. */
 export const addressesOf = (pods: KubeObject[], port: number): string[] =>

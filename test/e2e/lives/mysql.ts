@@ -33,6 +33,7 @@ export const mysqlLife: Life = {
   copy: { spec: { members: 2 }, members: 2 },
   isSlow: true,
   upgrade: { spec: { version: newer }, version: newer },
+  inGate: { version: older },
   port: 3306,
   connect: connectServer,
   leader: 'primary',
@@ -70,7 +71,7 @@ async function eventsGoOn(living: Living): Promise<void> {
   });
 }
 
-async function onPrimary<Result>(
+export async function onPrimary<Result>(
   living: Living,
   run: (client: Connection) => Promise<Result>,
 ): Promise<Result> {

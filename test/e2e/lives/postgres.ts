@@ -12,7 +12,7 @@ import { containerOf } from '../watched.ts';
 import type { Life } from './life.ts';
 import { addressesOf, type Living } from './living.ts';
 
-const [older = '', newer = ''] = Object.keys(servers.releases);
+const [older = '', newer = '', newest = ''] = Object.keys(servers.releases);
 
 const password = 'known to the test';
 const secret = 'postgres-life';
@@ -34,6 +34,7 @@ export const postgresLife: Life = {
   growth: { spec: { members: 4 }, members: 4, back: { members: 3 } },
   copy: { spec: { members: 2 }, members: 2 },
   upgrade: { spec: { version: newer }, version: newer },
+  inGate: { version: newest },
   port: 5432,
   hasTls: true,
   connect: connectServer,

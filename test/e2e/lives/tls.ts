@@ -1,9 +1,12 @@
 import { addressesOf, type Living } from './living.ts';
 
+/** The clients of tests read the Secret from the API, so they need not wait for a kubelet. */
+export const quickTls = { clientGracePeriod: '10s' };
+
 /** The chapter of engines whose members can speak TLS: they turn to it while clients write, who follow when they are told to. */
 export async function turnsToTls(living: Living): Promise<void> {
   const { life, patch, until, readBinding, rests, pods } = living;
-  await patch({ tls: {}, ...life.withTls });
+  await patch({ tls: quickTls, ...life.withTls });
   await until('applications are told to come with TLS', readBinding);
   await rests(pods().length);
   /** Some members take no client, whatever it comes with. */

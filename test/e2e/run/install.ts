@@ -2,20 +2,26 @@ import { testNamespaceLabels } from '../bench/bench.ts';
 import { type Helm, releaseName } from '../bench/helm.ts';
 import type { Kubectl } from '../bench/kubectl.ts';
 import { clusterKinds } from '../kinds.ts';
+import type { Options } from './options.ts';
 
 /** Where the tests install Quorate. */
 export const operatorNamespace = 'quorate-e2e';
+
 /**
- * What helm needs to be told to install Quorate from this image, with the values that the chart has. Each service has
- * pods and an account of its own, so that its log and its rights can be judged.
+ * What helm needs to install Quorate. Unless the chart's defaults are asked for, each service has pods and an account of its own,
+ * so that its log and its RBAC permissions can be judged.
  */
-export function chartArguments(image: string, more: readonly string[]): string[] {
+export function chartArguments({ image, hasChartDefaults, helmArguments }: Options): string[] {
   const colon = image.lastIndexOf(':');
+  const values = [
+    `image.repository=${image.slice(0, colon)}`,
+    `image.tag=${image.slice(colon + 1)}`,
+    'size=replicated',
+  ];
   return [
     ...['deploy/helm/quorate', '--namespace', operatorNamespace, '--wait', '--timeout', '3m'],
-    ...['--set', `image.repository=${image.slice(0, colon)}`, '--set', `image.tag=${image.slice(colon + 1)}`],
-    ...['--set', 'size=replicated'],
-    ...more,
+    ...(hasChartDefaults ? [] : values.flatMap((value) => ['--set', value])),
+    ...helmArguments,
   ];
 }
 

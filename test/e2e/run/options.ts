@@ -1,13 +1,16 @@
 import { parseArgs } from 'node:util';
+import { quorateImage } from '../../images/quorate.ts';
 
 export const usage = `npm run e2e -- [options] [NAME…]
 
 The end-to-end tests, or the files of these names alone, e.g. life: on the Kubernetes that KUBECONFIG names, where
 the chart installs Quorate, or in the sandbox where it is not set.
 Pods must be reachable by their addresses: run it on a node, or in a pod of that Kubernetes.
+  --except NAME     leave this file out; may be given more than once
 
 For a real Kubernetes:
-  --image REF       Quorate's image, with its tag (default: docker.io/library/quorate:dev)
+  --image REF       Quorate's image, with its tag (default: ${quorateImage})
+  --chart-defaults  install with the chart's own image and size, in place of --image and size=replicated
   --next-image REF  an image of another version of Quorate, to upgrade to in a test
   --set KEY=VALUE   a value of the chart; may be given more than once
   --values FILE     values of the chart; may be given more than once
@@ -16,10 +19,12 @@ For a real Kubernetes:
 export interface Options {
   kubeconfig: string | undefined;
   image: string;
+  hasChartDefaults: boolean;
   nextImage: string | undefined;
   /** As helm takes them. */
   helmArguments: string[];
   only: string[];
+  except: string[];
   auditLog: string | undefined;
 }
 
@@ -30,7 +35,9 @@ export function readOptions(args: string[], environment: Record<string, string |
     args,
     allowPositionals: true,
     options: {
-      image: { type: 'string', default: 'docker.io/library/quorate:dev' },
+      image: { type: 'string', default: quorateImage },
+      'chart-defaults': { type: 'boolean', default: false },
+      except: list,
       'next-image': { type: 'string' },
       set: list,
       values: list,
@@ -40,6 +47,8 @@ export function readOptions(args: string[], environment: Record<string, string |
   return {
     kubeconfig: environment['KUBECONFIG'] || undefined,
     image: values.image,
+    hasChartDefaults: values['chart-defaults'],
+    except: values.except,
     nextImage: values['next-image'],
     helmArguments: [
       ...values.values.flatMap((file) => ['--values', file]),

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { appendFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { servers } from '../../../libs/engines/etcd/servers.ts';
 import { services } from '../../e2e/bench/operator.ts';
 import { specOf } from '../../e2e/cluster.ts';
 import { openStage } from '../../e2e/stage.ts';
@@ -27,7 +28,7 @@ const numbers = Array.from({ length: only === undefined ? count : 1 }, (_, index
 /** More say the same. */
 const mostFailures = 20;
 
-const seen = await openStage();
+const seen = await openStage({ servers: [servers] });
 const { stage } = seen;
 
 /** Every eighth case is done to a cluster of three. */

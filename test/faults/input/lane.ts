@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { notesAnnotation } from '../../../libs/members/notes.ts';
+import { tlsAnnotation } from '../../../libs/members/tls.ts';
 import { createCluster, type Owner, type Seen, specOf, type TestCluster } from '../../e2e/cluster.ts';
 import { isGoing } from '../../e2e/look.ts';
 import { conditionOf, etcdCluster } from '../../e2e/stage.ts';
@@ -104,6 +105,16 @@ export async function openLane(
     return new Map(staying.map((pod) => [pod.metadata.name, processOf(pod)]));
   };
 
+  /** A spec with `tls` that is not blocked may restart a member, or add one, but only to give it TLS. */
+  function assertUntouched(before: Map<string, string>, stored: KubeObject, sizeMayDiffer: boolean): void {
+    const isEnablingTls =
+      'tls' in (stored['spec'] as object) && stateOf(watched.resource(cluster.name)) !== 'blocked';
+    const plain = cluster.pods().filter((pod) => !isGoing(pod) && !pod.metadata.annotations?.[tlsAnnotation]);
+    const isJudged = (name: string) => !isEnablingTls || plain.some(({ metadata }) => metadata.name === name);
+    const judged = (all: Map<string, string>) => new Map([...all].filter(([name]) => isJudged(name)));
+    untouched(judged(before), judged(processes()), sizeMayDiffer);
+  }
+
   /** What is nested too deep is told by the field around it, e.g. `spec.pod.tolerations`. */
   const names = (given: Case) => [
     ...namesOf(given),
@@ -150,10 +161,9 @@ export async function openLane(
         if (fault) throw new Error(fault);
         outcome = await judge(given, before, stored);
         const asked = changedFields(before['spec'], stored['spec']);
-        // These reach the members that run, one after another. So does `tls: {}`, though it has no field.
-        const hasTls = (stored['spec'] as { tls?: object }).tls !== undefined;
-        if (!hasTls && !asked.some((field) => /^(version|repository|pod)\b/.test(field)))
-          untouched(ran, processes(), asked.includes('size'));
+        // These reach the running members, one after another.
+        if (!asked.some((field) => /^(version|repository|pod)\b/.test(field)))
+          assertUntouched(ran, stored, asked.includes('size'));
       } finally {
         await takeBack(before, given.family === 'our annotations');
       }

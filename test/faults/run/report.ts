@@ -1,8 +1,10 @@
 import { writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Plan } from '../plan.ts';
 import type { CaseResult } from './case.ts';
 
-const path = 'test/faults/report.md';
+const path = join(tmpdir(), 'quorate-faults.md');
 
 /** Writes the report of a full run. The same outcome gives the same text, but for the numbers. */
 export async function writeReport(
@@ -21,14 +23,15 @@ export async function writeReport(
   const failed = results.filter(({ failure }) => failure !== undefined).length;
   const total = results.reduce((sum, { acknowledged }) => sum + acknowledged, 0);
   const head = [
-    '# Faults: the last full run',
+    '# Faults',
     '',
-    'Written by `npm run faults`; [README.md](README.md) says what the plans are made of.',
+    'Written by `npm run faults`; test/faults/README.md says what the plans are made of.',
     '',
     `${results.length} cases of ${plans.length} plans, ${failed} failed. Clients wrote all the time: of ${total} acknowledged writes and deletions none was lost and none undone, but where it says so below.`,
     '',
   ];
   await writeFile(path, `${[...head, ...sections.flat(), ...input].join('\n').trimEnd()}\n`);
+  console.log(`The report is in ${path}`);
 }
 
 function sectionOf(

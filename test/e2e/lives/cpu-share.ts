@@ -1,0 +1,18 @@
+import type { Stage } from '../stage.ts';
+
+/** What every member requests. */
+export const cpuShare = { cpu: '10m' };
+
+/**
+ * Gives every pod of the namespace the same CPU weight. The test nodes share two cores, and there a pod without requests is starved by
+ * any that has some, until its elections time out.
+ */
+export async function shareCpuEvenly({ bench, apply }: Stage): Promise<void> {
+  if (bench.kubernetes === 'sandbox') return;
+  await apply({
+    apiVersion: 'v1',
+    kind: 'LimitRange',
+    metadata: { name: 'cpu-share' },
+    spec: { limits: [{ type: 'Container', defaultRequest: cpuShare }] },
+  });
+}

@@ -1,0 +1,16 @@
+#!/usr/bin/env bash
+# Runs end-to-end tests on a Kubernetes of four nodes that it starts on this machine, and stops it again:
+#   four-nodes.sh FOLDER --gate                    the smoke test, with the chart's defaults
+#   four-nodes.sh FOLDER --chart-defaults NAME…    these test files, with the chart's defaults
+#   four-nodes.sh FOLDER [options of npm run e2e]  with `size: replicated`, and the audit of RBAC
+# FOLDER has the cluster's scripts: up.sh, down.sh, env.sh and node.sh. It needs root, and stops a cluster of FOLDER that is running.
+kube=$(cd "$1" && pwd) || exit 2
+shift
+. "$(dirname "$0")/run.sh"
+
+APISERVER_FLAGS=$audit_flags "$kube/up.sh" >/dev/null
+took 'start'
+
+nodes=()
+for n in $(seq "$NODES"); do nodes+=("'$kube/node.sh' run $n ctr -a '$KUBE_RUN/node$n/containerd.sock'"); done
+run_tests "$@"

@@ -1,0 +1,47 @@
+# What four-nodes.sh and oldest.sh share. They set `kube` before they source this, and `nodes` before `run_tests`.
+# shellcheck shell=bash disable=SC2154
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. "$kube/env.sh"
+export KUBECONFIG PATH=$PWD/node_modules/.bin:$PATH
+
+times='' phase_began=$SECONDS
+took() {
+  times="${times:+$times, }$1 $((SECONDS - phase_began)) s"
+  phase_began=$SECONDS
+}
+
+work=$(mktemp -d) helper=''
+finish() {
+  [ -z "$helper" ] || kill "$helper" 2>/dev/null || true
+  "$kube/down.sh" >/dev/null 2>&1 || true
+  rm -rf "$work"
+  echo "Kubernetes $KUBE_VERSION: $times"
+}
+trap 'exit 130' INT TERM HUP
+trap finish EXIT
+
+cat >"$work/audit.yaml" <<P
+apiVersion: audit.k8s.io/v1
+kind: Policy
+rules:
+  - level: Metadata
+    userGroups: ["system:serviceaccounts:quorate-e2e"]
+  - level: None
+P
+# One file: the API server would rotate the log after 100 MB.
+audit_flags="--audit-log-path=$work/audit.log --audit-log-maxsize=100000 --audit-policy-file=$work/audit.yaml"
+
+# The audit needs `size: replicated`, where each service has its own account.
+case ${1:-} in --gate | --chart-defaults) audit_flags='' ;; esac
+
+run_tests() {
+  local images=() options=("$@") status=0
+  [ -z "$audit_flags" ] || options+=(--next-image docker.io/library/quorate:next --audit-log "$work/audit.log")
+  if [ "${1:-}" = --gate ]; then images=(--gate) options=(--chart-defaults smoke); fi
+  node test/images/main.ts "${images[@]}" "${nodes[@]}"
+  took 'images'
+  node test/e2e/main.ts "${options[@]}" || status=$?
+  took 'tests'
+  return $status
+}

@@ -1,0 +1,59 @@
+import { globSync } from 'node:fs';
+import { engineNames } from '../libs/engines/names.ts';
+import { nodeTest, type Part } from './parts.ts';
+
+const node = process.execPath;
+
+/** The folders with the scripts of the two real clusters. */
+const { KUBE_NODES = '../shared/nodes', KUBE_OLDEST = '../shared/kube' } = process.env;
+
+/** Each takes minutes of CPU, and unit tests cover what it decides. */
+export const slowIntegrationTests = ['teams', 'write-an-engine'].map(
+  (name) => `test/integration/${name}.test.ts`,
+);
+
+export const simulationTests = globSync('libs/**/histories.test.ts').sort();
+
+/** `npm run test:release`: all that the gate leaves out. Each part stands alone. */
+export const releaseParts: Part[] = [
+  {
+    name: 'lifecycles',
+    about: "the whole lifecycle of each engine on four nodes; writes the README's table",
+    commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--chart-defaults', 'life']],
+    env: { UPDATE_README: 'yes' },
+  },
+  {
+    name: 'kubernetes',
+    about: 'all other end-to-end tests on four nodes, and the audit of RBAC',
+    commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--except', 'life']],
+  },
+  {
+    name: 'oldest',
+    about: 'the smoke test, admission and the chart on Kubernetes 1.20',
+    commands: [
+      ['test/kubernetes/oldest.sh', KUBE_OLDEST, 'smoke', 'admission', 'example', 'installed', 'sizes'],
+    ],
+  },
+  {
+    name: 'sandbox',
+    about: 'the end-to-end tests in the sandbox',
+    commands: [[node, 'test/e2e/main.ts', '--except', 'life', '--except', 'smoke']],
+  },
+  {
+    name: 'faults',
+    about: 'every fault plan, the sweep over all writes, and 2,000 bad inputs',
+    commands: [[node, 'test/faults/main.ts']],
+  },
+  {
+    name: 'simulation',
+    about: '1,000 random histories for each engine',
+    commands: [nodeTest(2, simulationTests, 2_400_000)],
+    env: { RUNS: '1000' },
+  },
+  {
+    name: 'integration',
+    about: 'presets, waves and usage on thirty clusters; the tutorial; the example of each engine',
+    commands: [nodeTest(2, [...slowIntegrationTests, 'test/integration/examples.test.ts'], 900_000)],
+    env: { EXAMPLES: engineNames.join() },
+  },
+];
