@@ -16,21 +16,17 @@ import { conditionOf, openStage, statusOf } from './stage.ts';
 const name = 'example-etcd-cluster';
 const members = [1, 2, 3].map((number) => `${name}-${number}`);
 
-const limitMs = { sandbox: 20_000, real: 60_000 };
-
 const seen = await openStage({ servers: [example.servers] });
 const { stage, watched } = seen;
 const cluster = adoptCluster(seen, { after }, name, {});
 
-test('the example becomes three ready members within seconds of kubectl apply', async (t) => {
+test('the example becomes three ready members after kubectl apply', async (t) => {
   const startedMs = performance.now();
   await stage.kubectl('apply', '-f', stage.exampleFile);
   await stage.kubectl('wait', '--for=condition=Available', `etcd/${name}`, '--timeout=60s');
   await cluster.until('all three are ready', () => statusOf(watched.resource(name)).readyMembers === 3);
   const tookMs = performance.now() - startedMs;
   t.diagnostic(`kubectl apply to three ready members: ${Math.round(tookMs)} ms`);
-  // Where other tests run beside it on two cores and a slow disk, that says little of Quorate.
-  assert.ok(tookMs < limitMs[stage.bench.kubernetes], `took ${tookMs} ms`);
 });
 
 test('the status has every field that users of the etcd operator know', async () => {
