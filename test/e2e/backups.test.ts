@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { notesAnnotation } from '../../libs/members/notes.ts';
 import { until } from '../wait.ts';
+import { agentImage } from './bench/agent.ts';
 import { metricsAfterFailedDrill } from './backup-metrics.ts';
 import { createCluster, specOf } from './cluster.ts';
 import { conditionOf, etcdCluster, openStage, statusOf } from './stage.ts';
@@ -104,7 +105,7 @@ describe('backups', () => {
         restartPolicy: 'Never',
         containers: [
           {
-            ...{ name: 'vandal', image: 'quay.io/coreos/etcd:v3.4.23', command },
+            ...{ name: 'vandal', image: agentImage, command },
             volumeMounts: [{ name: 'backups', mountPath: '/backups' }],
           },
         ],

@@ -113,7 +113,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
     chapter('it is created, with the variables that it asks for', async () => {
       await stage.apply(manifest);
       await cluster.settled(5);
-      assert.equal(await stage.kubectl('exec', 'kept-1', '--', 'printenv', 'CANARY'), `${canary}\n`);
+      assert.equal(await stage.kubectl('exec', 'kept-1', '--', 'sh', '-c', 'echo $CANARY'), `${canary}\n`);
     });
 
     chapter(

@@ -1,3 +1,4 @@
+import { BlockList } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { after } from 'node:test';
 import type { Store } from '../../libs/store/store.ts';
@@ -39,14 +40,20 @@ export async function startStoreForPods(stage: Stage, kind = 's3'): Promise<Stor
     skip:
       stage.bench.kubernetes === 'real' &&
       host === undefined &&
-      'the store is on this machine, which is no node of this Kubernetes',
+      'the store is on this machine, which is not in the network of the nodes',
   };
 }
 
-/** That of the node, where it is this machine; `undefined` in the sandbox, whose pods have the machine's own network. */
+/** This machine's address in the network of the nodes; `undefined` in the sandbox, whose pods have the machine's own network. */
 async function hostForPods({ kubectl, bench }: Stage): Promise<string | undefined> {
-  const own = Object.values(networkInterfaces()).flatMap((each) => each?.map(({ address }) => address) ?? []);
+  if (bench.kubernetes === 'sandbox') return undefined;
   const path = 'jsonpath={.items[*].status.addresses[?(@.type=="InternalIP")].address}';
-  const found = (await kubectl('get', 'nodes', '--output', path)).trim().split(' ');
-  return bench.kubernetes === 'real' ? found.find((address) => own.includes(address)) : undefined;
+  const nodes = (await kubectl('get', 'nodes', '--output', path)).trim().split(' ');
+  const own = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
+  return own.find(({ address, cidr, family }) => {
+    if (family !== 'IPv4' || cidr === null) return false;
+    const network = new BlockList();
+    network.addSubnet(address, Number(cidr.split('/')[1]));
+    return nodes.some((node) => network.check(node));
+  })?.address;
 }

@@ -69,7 +69,7 @@ export function digestOf({
       .map((file) => `${relative(path, file)}\n${readFileSync(file, 'utf8')}`);
   return digest({
     recipe,
-    builder: contentOf(import.meta.filename),
+    builder: [import.meta.filename, 'services/cli/toolchain/debian.ts'].map(contentOf),
     download: fetched && contentOf(fetched.downloads.lists[fetched.version] ?? ''),
     files: Object.entries({ ...copy, ...libraries }).map(([target, source]) => [
       target,

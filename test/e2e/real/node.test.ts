@@ -18,22 +18,22 @@ async function writesGoOn(): Promise<void> {
   await cluster.until('writes go on', () => cluster.writer.acknowledged() > written + 10);
 }
 
-test('a drained node: one member is let go, and says that no node takes it; it returns when one does', async () => {
+test('all nodes are drained: one member is let go, and says that no node takes it; it returns when one does', async () => {
   await stage.apply(etcdCluster('resident', specOf(options)));
   await cluster.settled(3);
   const members = await cluster.ids();
   const before = cluster.pods().map(({ metadata }) => metadata.uid);
-  const node = nodeName();
+  const nodes = '--selector=kubernetes.io/os';
   const drain = ['--pod-selector=etcd_cluster=resident', '--delete-emptydir-data', '--timeout=10s'];
   try {
-    // It waits in vain for the disruption budget, since there is one node only.
-    await assert.rejects(stage.kubectl('drain', node, ...drain), /disruption budget|timeout/i);
+    // It waits in vain for the disruption budget, since no node is left for the first member.
+    await assert.rejects(stage.kubectl('drain', nodes, ...drain), /disruption budget|timeout/i);
     await cluster.says('Degraded', 'Unschedulable', /unschedulable.*uncordon one/);
     await writesGoOn();
     const kept = cluster.pods().filter(({ metadata }) => before.includes(metadata.uid));
     assert.equal(kept.length, 2, 'two of three members stay');
   } finally {
-    await stage.kubectl('uncordon', node);
+    await stage.kubectl('uncordon', nodes);
   }
   await cluster.healed(3);
   assert.deepEqual(await cluster.ids(), members);

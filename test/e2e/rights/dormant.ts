@@ -42,20 +42,6 @@ export const dormantRights: readonly DormantRight[] = [
     ...{ ...worker, apiGroup: '', resource: 'secrets', verb },
     reason: 'Only where a cluster asks for a password, or for another one.',
   })),
-  ...['cassandras', 'kafkas', 'zookeepers'].map((resource) => ({
-    ...{ ...worker, apiGroup: 'quorate.io', resource, verb: 'create' },
-    reason: 'Only where a backup becomes a cluster, which its life tells: in CI, in the sandbox.',
-  })),
-  ...[
-    { apiGroup: 'quorate.io', resource: 'postgreses' },
-    { apiGroup: 'quorate.io', resource: 'mongodbs' },
-    { apiGroup: 'quorate.io', resource: 'nats' },
-    { apiGroup: 'quorate.io', resource: 'apps' },
-    { apiGroup: 'mysql.oracle.com', resource: 'mysqlclusters' },
-  ].map((kind) => ({
-    ...{ ...worker, ...kind, verb: 'create' },
-    reason: 'Only where a backup becomes a cluster, which its life tells: in CI, not in every run.',
-  })),
   ...['presets', 'upgrades'].flatMap((resource) =>
     [
       { ...worker, resource, verb: 'get' },
