@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { notesAnnotation } from '../../libs/members/notes.ts';
 import { until } from '../wait.ts';
-import { agentImage } from './bench/agent.ts';
 import { metricsAfterFailedDrill } from './backup-metrics.ts';
+import { agentImage } from './bench/agent.ts';
 import { createCluster, specOf } from './cluster.ts';
 import { conditionOf, etcdCluster, openStage, statusOf } from './stage.ts';
 

@@ -5,13 +5,16 @@ import { conditionOf } from '../stage.ts';
 import { isReady } from '../watched.ts';
 import { addressesOf, type Living, uidsOf } from './living.ts';
 
+/** Of the Backup and its Restore, the restored cluster, and the PVC that holds the backup. */
+const namesFor = (name: string) => ({
+  backup: `${name}-kept`,
+  again: `${name}-again`,
+  claim: `${name}-backups`,
+});
+
 /** A cluster that was restored from a backup. */
 interface Copy {
   name: string;
-  /** The name of the Backup and of the Restore. */
-  backup: string;
-  /** The PVC that holds the backup. */
-  claim: string;
   /** Waits until it is healthy, and reads every write that was acknowledged before the backup. */
   verify(): Promise<void>;
 }
@@ -20,7 +23,7 @@ interface Copy {
 export async function restoreCopy({ life, seen, name, writers, until }: Living): Promise<Copy> {
   const { copy, port } = life;
   const { apply } = seen.stage;
-  const [backup, again, claim] = [`${name}-kept`, `${name}-again`, `${name}-backups`];
+  const { backup, again, claim } = namesFor(name);
   const complete = async (kind: string, spec: object) => {
     await apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: backup }, spec });
     await untilComplete({ seen, until }, kind, backup);
@@ -46,23 +49,20 @@ export async function restoreCopy({ life, seen, name, writers, until }: Living):
       await verifyAt(addressesOf(holders, port));
     }
   }
-  return { name: again, backup, claim, verify };
+  return { name: again, verify };
 }
 
-/** Restores a backup into a new cluster, over a running one, and in a drill. */
+/** Restores a backup into a new cluster, and over a running one. */
 export async function becomesAnother(living: Living): Promise<void> {
-  const { kubectl } = living.seen.stage;
-  const { name: again, backup, claim, verify } = await restoreCopy(living);
+  const { name: again, verify } = await restoreCopy(living);
+  const { backup } = namesFor(living.name);
   await verify();
   if (living.life.isEachAlone) await isNotReplaced(living, { backup, again });
   else {
     await isReplaced(living, { backup, again });
     await verify();
   }
-  await kubectl('delete', living.kind, again, '--wait=false');
-  await isProven(living, backup);
-  await kubectl('delete', 'backups.quorate.io,restores.quorate.io', backup);
-  await kubectl('delete', 'pvc', claim, '--wait=false');
+  await living.seen.stage.kubectl('delete', living.kind, again, '--wait=false');
 }
 
 /** Waits for a Backup or Restore. `kubectl wait` watches it, where polling would take CPU from the databases. */
@@ -80,7 +80,8 @@ async function untilComplete(
 }
 
 /** A drill reads what it has restored, and tells how much there is. */
-async function isProven({ seen: { stage, watched }, name, until }: Living, backup: string): Promise<void> {
+export async function isDrilled({ seen: { stage, watched }, name, until }: Living): Promise<void> {
+  const { backup, claim } = namesFor(name);
   const drill = `${name}-drill`;
   await stage.apply({
     ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Restore', metadata: { name: drill } },
@@ -89,6 +90,8 @@ async function isProven({ seen: { stage, watched }, name, until }: Living, backu
   const proof = () => conditionOf(watched.resource(name), 'RestoreProven');
   await until('its backup is tried out', () => proof() !== undefined);
   assert.match(proof()?.message ?? '', /was read: [1-9]/);
+  await stage.kubectl('delete', 'backups.quorate.io,restores.quorate.io', backup);
+  await stage.kubectl('delete', 'pvc', claim, '--wait=false');
 }
 
 /** Members that keep their names have no place for new claims beside the old ones. */

@@ -10,7 +10,7 @@ import { namesOf } from '../look.ts';
 import { statusOf } from '../stage.ts';
 import { containerOf } from '../watched.ts';
 import { type ConfigChange, takesConfig } from './config.ts';
-import { becomesAnother } from './copy.ts';
+import { becomesAnother, isDrilled } from './copy.ts';
 import { type Living, living, podName, uidsOf } from './living.ts';
 import type { Results } from './readme-table.ts';
 import { turnsToTls } from './tls.ts';
@@ -136,6 +136,8 @@ export const chapters = {
   'it has users and databases of their own': hasUsers,
 
   'a backup of it becomes another cluster': becomesAnother,
+
+  'that backup passes a drill': isDrilled,
 
   'it turns to TLS while it serves': turnsToTls,
 

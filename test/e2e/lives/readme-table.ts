@@ -16,7 +16,7 @@ export const columns: Record<string, Chapter[]> = {
     'all pods and services are lost at once: it returns with its data',
   ],
   Upgrade: ['it is upgraded, one member after another'],
-  'Back up, restore': ['a backup of it becomes another cluster'],
+  'Back up, restore': ['a backup of it becomes another cluster', 'that backup passes a drill'],
   'Enable TLS': ['it turns to TLS while it serves'],
   'Undo a deletion': ['it is deleted by mistake and applied again: it has its data'],
 };
