@@ -30,9 +30,9 @@ export const imageChecks: Record<string, { title: string; run(cluster: Living): 
       const [host = ''] = addressesOf([member], 9042).map((address) => address.split(':')[0]);
       const login = { signal: AbortSignal.timeout(200_000), user: { name: 'app', password } };
       const session = await openSession(host, 9042, login);
-      await session.query('CREATE TABLE life.wide (a int, b int, c int, PRIMARY KEY ((a, b, c)))');
-      // The server builds all 10^9 partition keys before it reads any.
-      const many = `(${Array.from({ length: 1000 }, (_, index) => index).join()})`;
+      await session.query('CREATE TABLE life.wide (a text, b text, c text, PRIMARY KEY ((a, b, c)))');
+      // The server builds all partition keys before it reads any: 125,000 of 30 KB each.
+      const many = `(${Array.from({ length: 50 }, (_, index) => `'${String(index).padEnd(10_000)}'`).join()})`;
       await assert.rejects(
         session.query(`SELECT * FROM life.wide WHERE a IN ${many} AND b IN ${many} AND c IN ${many}`),
       );
