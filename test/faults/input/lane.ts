@@ -109,7 +109,7 @@ export async function openLane(
   function assertUntouched(before: Map<string, string>, stored: KubeObject, sizeMayDiffer: boolean): void {
     const isEnablingTls =
       'tls' in (stored['spec'] as object) && stateOf(watched.resource(cluster.name)) !== 'blocked';
-    const plain = cluster.pods().filter((pod) => !isGoing(pod) && !pod.metadata.annotations?.[tlsAnnotation]);
+    const plain = cluster.pods().filter((pod) => !isGoing(pod) && !hasTls(pod));
     const isJudged = (name: string) => !isEnablingTls || plain.some(({ metadata }) => metadata.name === name);
     const judged = (all: Map<string, string>) => new Map([...all].filter(([name]) => isJudged(name)));
     untouched(judged(before), judged(processes()), sizeMayDiffer);
@@ -127,7 +127,11 @@ export async function openLane(
     const after = await rested(told);
     const { status, message = '' } = conditionOf(after, 'Blocked') ?? {};
     if (status === 'True' && names(given).some((part) => message.includes(part))) return 'reported';
-    const ignored = ignoredFields(after, changed);
+    // No field of the status says that TLS is enabled, but the pods do.
+    const isEnablingTls = changed.includes('tls') && stateOf(after) === 'settled' && !isTold(after, 'tls');
+    if (isEnablingTls)
+      await cluster.until('all members have TLS', () => cluster.pods().every(hasTls), patienceMs);
+    const ignored = ignoredFields(after, changed).filter((field) => field !== 'tls' || !isEnablingTls);
     if (ignored.length > 0)
       throw new Error(`accepted and silently ignored: ${ignored.join(', ')}; Blocked: ${message}`);
     if (status === 'True' && changed.length === 0)
@@ -184,6 +188,8 @@ const isSame = (one: KubeObject, other: KubeObject): boolean =>
   (['labels', 'annotations', 'finalizers', 'ownerReferences'] as const).every((field) =>
     isDeepStrictEqual(one.metadata[field] ?? {}, other.metadata[field] ?? {}),
   ) && isDeepStrictEqual(one['spec'], other['spec']);
+
+const hasTls = ({ metadata }: KubeObject): boolean => metadata.annotations?.[tlsAnnotation] !== undefined;
 
 function processOf({ metadata, ...pod }: KubeObject): string {
   const { containerStatuses = [] } = (pod['status'] ?? {}) as {
