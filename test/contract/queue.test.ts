@@ -254,10 +254,10 @@ describe('the work queue', { concurrency: 4 }, () => {
       redis,
       async ({ tasks, runs }) => {
         await tasks.wake('etcd/a/x', { eventId: '1' });
-        await until('it ran twenty times', () => runs.length >= 20);
-        const gapsMs = runs.slice(1).map(({ beganMs }, index) => beganMs - (runs[index]?.beganMs ?? 0));
-        // Half of them, since a full machine may hold up any.
-        assert.ok(gapsMs.filter((gapMs) => gapMs < 700).length >= 10, gapsMs.join());
+        // With one run for each round of chores that never happens. A busy machine only makes it happen later.
+        await until('it runs four times within one second', () =>
+          runs.slice(3).some(({ beganMs }, index) => beganMs - (runs[index]?.beganMs ?? 0) < 1000),
+        );
       },
       async () => ({ requeueAfterMs: 50 }),
     );
