@@ -127,10 +127,12 @@ export async function openLane(
     const after = await rested(told);
     const { status, message = '' } = conditionOf(after, 'Blocked') ?? {};
     if (status === 'True' && names(given).some((part) => message.includes(part))) return 'reported';
-    // No field of the status says that TLS is enabled, but the pods do.
-    const isEnablingTls = changed.includes('tls') && stateOf(after) === 'settled' && !isTold(after, 'tls');
+    // The first reconcile only issues the certificate. Then members get TLS, or a condition says why they cannot.
+    const isEnablingTls = changed.includes('tls') && stateOf(after) === 'settled';
+    const isTlsAnswered = () =>
+      cluster.pods().every(hasTls) || isTold(watched.resource(cluster.name) ?? after, 'tls');
     if (isEnablingTls)
-      await cluster.until('all members have TLS', () => cluster.pods().every(hasTls), patienceMs);
+      await cluster.until('members have TLS, or a condition names it', isTlsAnswered, patienceMs);
     const ignored = ignoredFields(after, changed).filter((field) => field !== 'tls' || !isEnablingTls);
     if (ignored.length > 0)
       throw new Error(`accepted and silently ignored: ${ignored.join(', ')}; Blocked: ${message}`);
