@@ -16,15 +16,15 @@ export const mostMembers = 9;
 /** Names that PostgreSQL has itself, or that every cluster has. */
 const reserved = /^(postgres|public|none|template[01]|pg_.*)$/;
 
+const officialImage = 'docker.io/library/postgres';
+
 const fields = z.object({
   version: z
     .string()
     .regex(/^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
-    // An older server does not know wal_keep_size, and would not start.
-    .refine((version) => partsOf(version).major >= 13, 'must be 13.0 or later')
     .default('17.12')
     .describe('The version of PostgreSQL, e.g. "17.12": the tag of the image.'),
-  image: z.string().min(1).default('docker.io/library/postgres').describe('The image without its tag.'),
+  image: z.string().min(1).default(officialImage).describe('The image without its tag.'),
   members: z
     .number()
     .int()
@@ -58,7 +58,13 @@ const fields = z.object({
   paused,
 });
 
-export const postgresSpec = fields.superRefine(checkAccess('app', reserved));
+export const postgresSpec = fields
+  .superRefine(checkAccess('app', reserved))
+  .superRefine(({ version, image }, context) => {
+    // An older server does not know wal_keep_size, and would not start. The tags of other images may count otherwise.
+    if (image === officialImage && partsOf(version).major < 13)
+      context.addIssue({ code: 'custom', path: ['version'], message: 'must be 13.0 or later' });
+  });
 
 export type PostgresSpec = z.infer<typeof postgresSpec>;
 

@@ -6,6 +6,7 @@ import { postgresSpec } from './resource.ts';
 test('a version that cannot start is refused', () => {
   assert.match(String(postgresSpec.safeParse({ version: '12.22' }).error), /must be 13\.0 or later/);
   assert.ok(postgresSpec.safeParse({ version: '13.23-bookworm' }).success);
+  assert.ok(postgresSpec.safeParse({ version: '2.17.2-pg16', image: 'registry.example/own' }).success);
 });
 
 test('a backup of a version before 15 fails with the reason', () => {

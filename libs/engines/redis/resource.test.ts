@@ -26,4 +26,5 @@ test('with TLS, the certificates are no setting of theirs', () => {
 test('Redis 6 runs as one primary only', () => {
   assert.equal(refusalOf({ version: '6.2.16', shards: 1 }), undefined);
   assert.deepEqual(refusalOf({ version: '6.2.16' }), ['a Redis Cluster needs 7.0.0 or later']);
+  assert.equal(refusalOf({ version: '1.0.3', image: 'registry.example/own' }), undefined);
 });

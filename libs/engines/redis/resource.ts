@@ -18,13 +18,15 @@ export const leastShards = 3;
 const notTwo =
   'must be 1 (one primary, for any client) or at least 3 (a Redis Cluster, where a majority of primaries elects the successor of one that is lost)';
 
+const officialImage = 'docker.io/library/redis';
+
 const fields = z.object({
   version: z
     .string()
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
     .default('7.0.15')
     .describe('The version of Redis, e.g. "7.0.15": the tag of the image.'),
-  image: z.string().min(1).default('docker.io/library/redis').describe('The image without its tag.'),
+  image: z.string().min(1).default(officialImage).describe('The image without its tag.'),
   shards: z
     .number()
     .int()
@@ -64,13 +66,19 @@ const fields = z.object({
   paused,
 });
 
-export const redisSpec = fields.superRefine(({ version, shards, config = {}, tls: isAsked }, context) => {
-  // It lacks cluster-port and cluster-announce-hostname, and would not start.
-  if (shards > 1 && partsOf(version).major < 7)
-    context.addIssue({ code: 'custom', path: ['version'], message: 'a Redis Cluster needs 7.0.0 or later' });
-  if (shards === 1) checkForPrimary(config, context);
-  if (isAsked) checkForTls(config, context);
-});
+export const redisSpec = fields.superRefine(
+  ({ version, image, shards, config = {}, tls: isAsked }, context) => {
+    // It lacks cluster-port and cluster-announce-hostname, and would not start. The tags of other images may count otherwise.
+    if (shards > 1 && image === officialImage && partsOf(version).major < 7)
+      context.addIssue({
+        code: 'custom',
+        path: ['version'],
+        message: 'a Redis Cluster needs 7.0.0 or later',
+      });
+    if (shards === 1) checkForPrimary(config, context);
+    if (isAsked) checkForTls(config, context);
+  },
+);
 
 export type RedisSpec = z.infer<typeof redisSpec>;
 
