@@ -125,11 +125,6 @@ spec:
               app.kubernetes.io/part-of: quorate-services
       ports:
         - port: 4222
-
-
-
-
-
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: v1
@@ -183,7 +178,6 @@ spec:
   resources:
     requests:
       storage: 4Gi
-
 ---
 # Source: quorate/templates/crds/apps.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -665,7 +659,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/backups.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -951,7 +944,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/cassandras.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1463,7 +1455,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/etcdbackups.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1713,7 +1704,6 @@ spec:
           type: date
           jsonPath: .status.lastSuccessDate
           description: When the last one was complete.
-
 ---
 # Source: quorate/templates/crds/etcdclusters.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2249,7 +2239,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/etcdrestores.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2463,7 +2452,6 @@ spec:
           type: boolean
           jsonPath: .status.succeeded
           description: Whether the cluster serves the data of the snapshot.
-
 ---
 # Source: quorate/templates/crds/kafkas.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3138,7 +3126,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/mongodbs.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3649,7 +3636,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/mysqlbackups.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3866,7 +3852,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/mysqlbackupschedules.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4079,7 +4064,6 @@ spec:
           type: date
           jsonPath: .status.lastBackup
           description: When the last one was due.
-
 ---
 # Source: quorate/templates/crds/mysqlclusters.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4655,7 +4639,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/mysqlrestores.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4814,7 +4797,6 @@ spec:
           type: date
           jsonPath: .status.timeCompleted
           description: When the cluster had all of it.
-
 ---
 # Source: quorate/templates/crds/nats.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5241,7 +5223,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/postgreses.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5752,7 +5733,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/presets.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5916,7 +5896,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/redises.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6390,7 +6369,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/restores.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6696,7 +6674,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/upgrades.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6891,7 +6868,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/zookeepers.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7351,7 +7327,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/observer.yaml
 ---
@@ -7524,7 +7499,6 @@ subjects:
   - kind: ServiceAccount
     name: quorate-worker
     namespace: quorate
-
 ---
 # Source: quorate/templates/watcher.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7544,7 +7518,6 @@ subjects:
   - kind: ServiceAccount
     name: quorate-worker
     namespace: quorate
-
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7564,7 +7537,6 @@ subjects:
   - kind: ServiceAccount
     name: quorate-worker
     namespace: quorate
-
 ---
 # Source: quorate/templates/nats.yaml
 apiVersion: v1
