@@ -7,8 +7,8 @@ const node = process.execPath;
 /** The folders with the scripts of the two real clusters. */
 const { KUBE_NODES = '../shared/nodes', KUBE_OLDEST = '../shared/kube' } = process.env;
 
-/** Each takes minutes of CPU, and unit tests cover what it decides. */
-export const slowIntegrationTests = ['teams', 'write-an-engine'].map(
+/** They take much CPU, and quicker tests cover what they decide. */
+export const slowIntegrationTests = ['examples', 'teams', 'write-an-engine'].map(
   (name) => `test/integration/${name}.test.ts`,
 );
 
@@ -53,7 +53,7 @@ export const releaseParts: Part[] = [
   {
     name: 'integration',
     about: 'presets, waves and usage on thirty clusters; the tutorial; the example of each engine',
-    commands: [nodeTest(2, [...slowIntegrationTests, 'test/integration/examples.test.ts'], 900_000)],
+    commands: [nodeTest(2, slowIntegrationTests, 900_000)],
     env: { EXAMPLES: engineNames.join() },
   },
 ];

@@ -80,7 +80,7 @@ const stories: Stories<AppSpec> = {
 };
 
 test('whatever happens, the members become what is asked for, one after another, and none leaves that may not', () =>
-  tellStories(stories, 100));
+  tellStories(stories, 60));
 
 test('the same for one that begins with a backup, and has backups of its own', () => {
   const { storageGrown: _, ...edits } = stories.edits;

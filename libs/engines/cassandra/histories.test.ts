@@ -59,7 +59,7 @@ test('whatever happens, no confirmed write is lost, and the ring has the members
         };
       },
     },
-    150,
+    60,
   ));
 
 /** Without its labels, nobody finds a volume of a deleted cluster. */

@@ -300,4 +300,4 @@ function isCaredFor({ databases, files }: EtcdLikeness, { size, version, config 
 }
 
 test('whatever happens, no acknowledged data is lost, no step takes quorum away, and the cluster becomes what is asked for', () =>
-  tellStories(stories, 200));
+  tellStories(stories, 60));

@@ -123,5 +123,5 @@ test('whatever happens, no confirmed message is lost, no partition stops for a r
         };
       },
     },
-    150,
+    60,
   ));

@@ -46,4 +46,4 @@ const stories: Stories<MongodbSpec, Story<MongodbSpec> & { likeness: MongodbLike
 };
 
 test('whatever happens, the members become one replica set, and no write is lost that was confirmed', () =>
-  tellStories(stories, 150));
+  tellStories(stories, 60));

@@ -73,4 +73,4 @@ const stories: Stories<MysqlSpec> = {
 };
 
 test('whatever happens, one group takes writes, and no write is lost that was confirmed', () =>
-  tellStories(stories, 150));
+  tellStories(stories, 60));

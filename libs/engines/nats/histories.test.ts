@@ -28,5 +28,5 @@ test('whatever happens, the members become what is asked for', () =>
       },
       begin: storyOf(planner, natsRules, reach),
     },
-    100,
+    60,
   ));

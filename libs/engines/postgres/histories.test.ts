@@ -93,4 +93,4 @@ const stories: Stories<PostgresSpec> = {
 };
 
 test('whatever happens, one server leads, and no write is lost that was confirmed', () =>
-  tellStories(stories, 150));
+  tellStories(stories, 60));

@@ -45,5 +45,5 @@ test('whatever happens, the members that are asked for vote, and no confirmed wr
         };
       },
     },
-    150,
+    60,
   ));

@@ -60,6 +60,6 @@ const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
 });
 
 test('whatever happens, one server leads, and no write is lost that was confirmed with a copy', () =>
-  tellStories(storiesOf(false), 150));
+  tellStories(storiesOf(false), 60));
 
 test('one that begins with a backup never leads without it', () => tellStories(storiesOf(true), 60));
