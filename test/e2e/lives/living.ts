@@ -14,6 +14,9 @@ import { conditionOf, statusOf } from '../stage.ts';
 import { isReady } from '../watched.ts';
 import type { Life } from './life.ts';
 
+/** Only there to end a broken test: the members of Cassandra join one by one, for minutes each on a busy machine. */
+const patienceMs = 900_000;
+
 /** A cluster in the middle of its life. */
 export type Living = ReturnType<typeof living>;
 
@@ -31,7 +34,7 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
     return found;
   };
   const untilTrue = (what: string, condition: () => unknown) =>
-    until(what, condition, 500_000).catch(async (cause: unknown) => {
+    until(what, condition, patienceMs).catch(async (cause: unknown) => {
       const look = lookOf(watched, name);
       const unready = pods().filter((each) => !isReady(each));
       const logs = await Promise.all(unready.map(lastWords));
