@@ -12,7 +12,7 @@ const run = promisify(execFile);
 export const quorateImage = `docker.io/library/quorate:${version}`;
 
 /** The same with another version number, to upgrade to. */
-export const nextQuorateImage = 'docker.io/library/quorate:next';
+const nextQuorateImage = 'docker.io/library/quorate:next';
 
 /** Builds Quorate's image from the checkout in a new folder, as the Dockerfile does, and imports it. */
 export async function importQuorate(nodes: Ctr[], root: string, withNext: boolean): Promise<void> {

@@ -3,6 +3,7 @@ import { isBeforeChange, type PodFact } from '../../members/facts/facts.ts';
 import { compareMinors, compareVersions, lowestVersion, minorOf } from '../../members/versions.ts';
 import type { World } from '../../members/world.ts';
 import { neededVersion } from './begin.ts';
+import { namesOf } from './group.ts';
 
 /** Which version the members can run on their data. Pure. */
 
@@ -52,12 +53,12 @@ export function versionToRun({ wantedVersion: asked, template, pods, notes }: Wo
 }
 
 function downgrade(pods: PodFact[], asked: string, newest: string): Blocked {
-  const newer = pods.filter(({ version }) => compareVersions(version, asked) > 0).map(({ name }) => name);
+  const newer = pods.filter(({ version }) => compareVersions(version, asked) > 0);
   return {
     rule: 'a member never begins with data that it cannot read',
     evidence:
       newer.length > 0
-        ? `${newer.join(', ')}: the data is of version ${newest}, and ${asked} cannot read it`
+        ? `${namesOf(newer)}: the data is of version ${newest}, and ${asked} cannot read it`
         : `${asked} cannot read the data of ${newest}`,
     action: `set spec.version to ${newest} or a newer one; to go back, restore a backup that was made with ${asked}`,
   };

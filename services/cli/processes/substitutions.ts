@@ -7,7 +7,7 @@ import { parseReference } from '../../../libs/sandbox/node/images.ts';
 /** The sandbox pulls no images: it runs the server that this machine has, whatever version a pod asks for. */
 
 /** The notice for a pod of the sandbox whose server has another version than its image; `undefined` for any other pod. Pure. */
-export function substitutionOf({ metadata, spec }: KubeObject): string | undefined {
+function substitutionOf({ metadata, spec }: KubeObject): string | undefined {
   const [{ image = '' } = {}] = (spec as { containers: { image?: string }[] }).containers;
   const { name, version } = parseReference(image);
   const runs = metadata.annotations?.[runsAnnotation]

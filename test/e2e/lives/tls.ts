@@ -1,7 +1,7 @@
 import { addressesOf, type Living } from './living.ts';
 
 /** The clients of tests read the Secret from the API, so they need not wait for a kubelet. */
-export const quickTls = { clientGracePeriod: '10s' };
+const quickTls = { clientGracePeriod: '10s' };
 
 /** The chapter of engines whose members can speak TLS: they turn to it while clients write, who follow when they are told to. */
 export async function turnsToTls(living: Living): Promise<void> {
