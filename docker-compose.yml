@@ -2,7 +2,7 @@
 #
 #   docker compose up --build --wait
 #   docker compose cp k3s:/kubeconfig/kubeconfig.yaml . && export KUBECONFIG=$PWD/kubeconfig.yaml
-#   kubectl apply -f FILE        # one of deploy/examples
+#   kubectl apply -f FILE        # one of deploy/examples, but not the CoreOS operator's
 #   docker compose exec worker quorate status
 #
 # "docker compose down" stops it all, and with "--volumes" takes away all data.
@@ -11,7 +11,7 @@
 # https://127.0.0.1:6443 is the API server. So their ports for health and metrics must differ, and when k3s is started
 # anew, they must be, too.
 x-service: &service
-  image: quorate:0.1.0
+  image: quorate:0.2.0
   build:
     context: .
     dockerfile: deploy/Dockerfile
@@ -74,7 +74,7 @@ services:
     restart: unless-stopped
 
   nats:
-    image: docker.io/library/nats:2.11.16-alpine
+    image: docker.io/library/nats:2.14.5-alpine
     command: [nats-server, --jetstream, --store_dir=/data, --port=4222, --http_port=8222]
     volumes:
       - nats:/data
@@ -86,7 +86,7 @@ services:
     restart: unless-stopped
 
   redis:
-    image: docker.io/library/redis:7.2.11-alpine
+    image: docker.io/library/redis:7.2.16-alpine
     command: [redis-server, --appendonly, "yes", --save, "", --maxmemory-policy, noeviction, --hz, "1"]
     volumes:
       - redis:/data

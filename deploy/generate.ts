@@ -8,10 +8,11 @@ import { engineNames, exampleCluster } from '../libs/engines/names.ts';
 import { crdOf } from '../libs/kube/crd.ts';
 import type { KubeObject } from '../libs/kube/object.ts';
 import { ensurePrograms } from '../services/cli/toolchain/ensure.ts';
-import { valuesMarkdown, valuesSchema, valuesYaml } from './chart/documents.ts';
+import { replicatedDefaults, valuesMarkdown, valuesSchema, valuesYaml } from './chart/documents.ts';
 import { rightsTemplates } from './chart/rights.ts';
 import { decisionJsonSchema, decisionMarkdown } from './records/documents.ts';
 import { settingsMarkdown } from './settings.ts';
+import { versionsMarkdown } from './versions.ts';
 
 /**
  * `npm run generate` writes what follows from the code: the CustomResourceDefinitions of all engines, the values of
@@ -68,11 +69,13 @@ const firstCluster = [
   `{{- define "quorate.firstCluster" -}}\n${yamlOf(exampleCluster.first)}{{- end }}\n`,
 ];
 generate(`${chart}/templates/_engines.tpl`, [rightsTemplates(engines), ...firstCluster].join('\n'));
+generate(`${chart}/templates/_defaults.tpl`, replicatedDefaults());
 generate(`${chart}/values.yaml`, valuesYaml());
 generate(`${chart}/values.schema.json`, valuesSchema());
 generate('docs/values.md', valuesMarkdown());
 generate('docs/decision-record.md', decisionMarkdown());
 generate('deploy/schemas/decision.schema.json', decisionJsonSchema());
+generate('docs/versions.md', versionsMarkdown());
 generate('docs/settings.md', settingsMarkdown());
 generate('deploy/manifests/quorate.yaml', await manifests());
 

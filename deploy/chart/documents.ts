@@ -33,6 +33,16 @@ export function valuesYaml(): string {
   return `# ${madeBy}\n${yamlOf(schema, values.parse({}), '')}`;
 }
 
+/** A template cannot read values.yaml, and `size: auto` must know what was changed. */
+export function replicatedDefaults(): string {
+  const { watcher, worker, observer } = values.parse({});
+  const services = Object.entries({ watcher, worker, observer }).map(([name, { replicas, resources }]) => [
+    name,
+    { replicas, resources },
+  ]);
+  return `{{/* ${madeBy} */}}\n{{- define "quorate.replicatedDefaults" -}}\n${stringify(Object.fromEntries(services))}{{- end }}\n`;
+}
+
 function yamlOf({ properties = {} }: Node, defaults: Record<string, unknown>, indent: string): string {
   const blocks = Object.entries(properties).flatMap(([name, node]) => {
     if (!(name in defaults)) return [];

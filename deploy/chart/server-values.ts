@@ -12,6 +12,9 @@ const persistence = group('The claim of the bundled NATS, for the history that p
     ),
   size: z.string().default('4Gi').describe('Its size; the streams reserve 2.1 GiB of it.'),
   storageClass: text("Its storage class; empty: the cluster's default."),
+  existingClaim: text(
+    'A PVC of yours, in place of one of the chart. Empty: the one that the first version of the chart has made, if Helm finds it.',
+  ),
   chown: z
     .boolean()
     .default(true)
@@ -52,7 +55,7 @@ export const nats = group('NATS with JetStream: the message bus.', {
   tls: tls('NATS'),
   image: group(
     'Image of the bundled NATS; any that has `nats-server`, `sh`, `sleep` and `chown` on its PATH.',
-    image('docker.io/library/nats', '2.11.16-alpine'),
+    image('docker.io/library/nats', '2.14.5-alpine'),
   ),
   persistence,
   resources: resources({ cpu: '50m', memory: '64Mi' }, { cpu: '1', memory: '512Mi' }),
@@ -71,7 +74,12 @@ export const redis = group('Redis: the queue of tasks.', {
   tls: tls('Redis'),
   image: group(
     'Image of the bundled Redis; any that has `redis-server` and `sleep` on its PATH.',
-    image('docker.io/library/redis', '7.2.11-alpine'),
+    image('docker.io/library/redis', '7.2.16-alpine'),
   ),
+  persistence: group('A PVC for the bundled Redis. Quorate needs none: it fills an empty Redis again.', {
+    enabled: z.boolean().default(false).describe('Whether there is one. The volume must honour `fsGroup`.'),
+    size: z.string().default('1Gi').describe('Its size.'),
+    storageClass: text("Its storage class; empty: the cluster's default."),
+  }),
   resources: resources({ cpu: '50m', memory: '64Mi' }, { cpu: '1', memory: '256Mi' }),
 });

@@ -35,10 +35,10 @@ const replicas = z.int().min(0).default(2);
 
 export const values = z.strictObject({
   size: z
-    .enum(['small', 'replicated'])
-    .default('small')
+    .enum(['auto', 'small', 'replicated'])
+    .default('auto')
     .describe(
-      '`small`: one pod, in which one process is watcher, worker and observer, with the bundled NATS and Redis beside it. `replicated`: pods of their own for each, as `watcher`, `worker` and `observer` say. It can be changed at any time.',
+      '`small`: one pod, in which one process is watcher, worker and observer, with the bundled NATS and Redis beside it. `replicated`: pods of their own for each, as `watcher`, `worker` and `observer` say. `auto`: `small`, unless you set their `replicas`, `resources` or `autoscaling`, or the release was installed before there were sizes. It can be changed at any time.',
     ),
   image: group("Quorate's image: the same for all services.", {
     ...image('quorate', '', "Tag; empty: the version of the chart's application."),

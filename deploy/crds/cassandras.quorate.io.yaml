@@ -379,8 +379,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:

@@ -51,8 +51,8 @@ spec:
                   type: string
                   minLength: 1
                 version:
-                  default: 3.2.13
-                  description: The version of etcd, e.g. "3.4.23".
+                  default: 3.6.14
+                  description: The version of etcd, e.g. "3.6.14".
                   type: string
                   pattern: ^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 preset:
@@ -382,10 +382,10 @@ spec:
                           False names the fields that running members were not made with. Degraded: something
                           hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating,
                           ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed,
-                          CertificateExpiring or CertificateMissing). Returned: it began with the data of a
-                          deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of
-                          its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or
-                          Failing)."
+                          CertificateExpiring or CertificateMissing). VersionSupported: False if the version
+                          is end of life. Returned: it began with the data of a deleted cluster of its name.
+                          Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded,
+                          AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing)."
                       status:
                         type: string
                         enum:

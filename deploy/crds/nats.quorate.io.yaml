@@ -39,8 +39,8 @@ spec:
               type: object
               properties:
                 version:
-                  default: 2.9.10
-                  description: The version of NATS, e.g. "2.9.10".
+                  default: 2.14.5
+                  description: The version of NATS, e.g. "2.14.5".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
                 image:
@@ -294,8 +294,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:

@@ -39,8 +39,8 @@ spec:
               type: object
               properties:
                 version:
-                  default: 7.0.15
-                  description: 'The version of Redis, e.g. "7.0.15": the tag of the image.'
+                  default: 8.2.9
+                  description: 'The version of Redis, e.g. "8.2.9": the tag of the image.'
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
@@ -344,8 +344,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:

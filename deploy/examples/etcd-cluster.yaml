@@ -1,3 +1,4 @@
+# The example of the CoreOS etcd operator, unchanged. Current nodes cannot pull this version: use etcd.yaml there.
 apiVersion: "etcd.database.coreos.com/v1beta2"
 kind: "EtcdCluster"
 metadata:

@@ -18,7 +18,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: default-deny
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   podSelector:
     matchLabels:
@@ -36,7 +36,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: services
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   podSelector:
     matchLabels:
@@ -82,7 +82,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   podSelector:
     matchLabels:
@@ -108,7 +108,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   podSelector:
     matchLabels:
@@ -136,7 +136,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 automountServiceAccountToken: false
 ---
 # Source: quorate/templates/nats.yaml
@@ -149,7 +149,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 data:
   nats.conf: |
     port: 4222
@@ -172,7 +172,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   accessModes: [ReadWriteOnce]
   resources:
@@ -533,8 +533,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -1329,8 +1330,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -1761,8 +1763,8 @@ spec:
                   type: string
                   minLength: 1
                 version:
-                  default: 3.2.13
-                  description: The version of etcd, e.g. "3.4.23".
+                  default: 3.6.14
+                  description: The version of etcd, e.g. "3.6.14".
                   type: string
                   pattern: ^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 preset:
@@ -2092,10 +2094,10 @@ spec:
                           False names the fields that running members were not made with. Degraded: something
                           hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating,
                           ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed,
-                          CertificateExpiring or CertificateMissing). Returned: it began with the data of a
-                          deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of
-                          its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or
-                          Failing)."
+                          CertificateExpiring or CertificateMissing). VersionSupported: False if the version
+                          is end of life. Returned: it began with the data of a deleted cluster of its name.
+                          Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded,
+                          AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing)."
                       status:
                         type: string
                         enum:
@@ -3000,8 +3002,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -3510,8 +3513,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -4513,8 +4517,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -4842,8 +4847,8 @@ spec:
               type: object
               properties:
                 version:
-                  default: 2.9.10
-                  description: The version of NATS, e.g. "2.9.10".
+                  default: 2.14.5
+                  description: The version of NATS, e.g. "2.14.5".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
                 image:
@@ -5097,8 +5102,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -5607,8 +5613,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -5941,8 +5948,8 @@ spec:
               type: object
               properties:
                 version:
-                  default: 7.0.15
-                  description: 'The version of Redis, e.g. "7.0.15": the tag of the image.'
+                  default: 8.2.9
+                  description: 'The version of Redis, e.g. "8.2.9": the tag of the image.'
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
@@ -6246,8 +6253,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -7201,8 +7209,9 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. Returned: it began with the data of a deleted cluster of its
-                          name. Blocked: Quorate cannot or will not go on."
+                          hinders the cluster. VersionSupported: False if the version is end of life.
+                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
+                          cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -7338,7 +7347,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
@@ -7372,7 +7381,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: watcher
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
@@ -7404,7 +7413,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 rules:
   - apiGroups: [etcd.database.coreos.com]
     resources: [etcdclusters, etcdbackups, etcdrestores]
@@ -7490,7 +7499,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: observer
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -7509,7 +7518,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: watcher
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -7528,7 +7537,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: worker
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -7548,7 +7557,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: nats
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   # The server answers also while the operator beside it waits for something else.
   publishNotReadyAddresses: true
@@ -7573,7 +7582,7 @@ metadata:
     app.kubernetes.io/name: quorate
     app.kubernetes.io/instance: quorate
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   replicas: 1
   serviceName: quorate-operator
@@ -7590,7 +7599,7 @@ spec:
         app.kubernetes.io/name: quorate
         app.kubernetes.io/instance: quorate
         app.kubernetes.io/component: operator
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "0.2.0"
         app.kubernetes.io/part-of: quorate-services
       annotations:
         kubectl.kubernetes.io/default-container: operator
@@ -7624,7 +7633,7 @@ spec:
       initContainers:
         # Some volumes ignore fsGroup, and belong to root.
         - name: chown
-          image: "docker.io/library/nats:2.11.16-alpine"
+          image: "docker.io/library/nats:2.14.5-alpine"
           imagePullPolicy: IfNotPresent
           # A server of NFS may refuse it; what is writable for all does without.
           command: [sh, -c, "chown 65532:65532 /data || true"]
@@ -7651,7 +7660,7 @@ spec:
               readOnly: true
       containers:
         - name: operator
-          image: "quorate:0.1.0"
+          image: "quorate:0.2.0"
           imagePullPolicy: IfNotPresent
           command: [node, --max-semi-space-size=4, /app/services/operator/main.ts]
           env:
@@ -7677,7 +7686,7 @@ spec:
             - name: QUORATE_USAGE_MS
               value: "900000"
             - name: QUORATE_IMAGE
-              value: "quorate:0.1.0"
+              value: "quorate:0.2.0"
             - name: QUORATE_CLUSTER_WIDE
               value: all
           ports:
@@ -7719,7 +7728,7 @@ spec:
               drop: [ALL]
           terminationMessagePolicy: FallbackToLogsOnError
         - name: nats
-          image: "docker.io/library/nats:2.11.16-alpine"
+          image: "docker.io/library/nats:2.14.5-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - nats-server
@@ -7782,7 +7791,7 @@ spec:
               mountPath: /var/run/secrets/kubernetes.io/serviceaccount
               readOnly: true
         - name: redis
-          image: "docker.io/library/redis:7.2.11-alpine"
+          image: "docker.io/library/redis:7.2.16-alpine"
           imagePullPolicy: IfNotPresent
           command:
             - redis-server

@@ -96,7 +96,7 @@ const recordings = `
 first line is a header (\`format\`: \`quorate-recording/1\`, \`kube\`, \`keys\`, \`since\`, \`until\`, \`keptSince\`, \`exportedAt\`,
 \`quorateVersion\`). Then each line has a \`decision\`, or an \`event\` with its \`subject\` and when it was stored
 (\`storedAt\`). The last one, \`end\`, has the number of each and the SHA-256 of all lines before it. A file that was cut or
-changed is refused.
+changed is refused. Records and recordings of [earlier releases](compatibility.md#stored-formats) are converted as they are read.
 
 \`quorate replay\` plans from the recorded facts as the code at hand decides. What differs it shows, with the version of
 the engine that had decided. \`quorate events\` says where records are missing, by their \`sequence\`.

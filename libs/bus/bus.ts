@@ -66,7 +66,7 @@ export interface Bus {
   lastUsage(kube: string): Promise<string | undefined>;
   /**
    * Runs the handler on every record of a kube, in any order, until the signal is aborted. Any number of processes
-   * share the records of one durable; a record comes again as an event does. After DECISION_UNREADABLE and KUBE_INVALID it
+   * share the records of one durable; a record comes again as an event does. After DECISION_UNREADABLE, FORMAT_NEWER and KUBE_INVALID it
    * goes to DEAD.
    */
   consumeDecisions(

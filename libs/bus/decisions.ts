@@ -24,7 +24,7 @@ export type DecisionHandler = (record: Record<string, unknown>, meta: DecisionMe
  * After these a record goes to DEAD, since it would have no other end on any later try. A missing right, a quota or a
  * webhook is put right by somebody, and then the status must not stay what it was.
  */
-const hopeless = ['DECISION_UNREADABLE', 'KUBE_INVALID'] as const;
+const hopeless = ['DECISION_UNREADABLE', 'FORMAT_NEWER', 'KUBE_INVALID'] as const;
 
 /**
  * Runs the handler on every record of a kube, as `handleMessages` does; a record that is hopeless goes to DEAD. Nothing

@@ -1,6 +1,8 @@
 import { z } from 'zod';
+import { refuseNewer } from '../compat/format.ts';
+import { currentDecision, highestDecisionFormat } from '../compat/records.ts';
 import { QuorateError } from '../errors/catalogue.ts';
-import { blockedSchema } from './blocked.ts';
+import { type Blocked, blockedSchema } from './blocked.ts';
 
 /**
  * The decision record: a published format. docs/decision-record.md and deploy/schemas/decision.schema.json are
@@ -84,6 +86,18 @@ const stepRecord = z.object({
   durationMs: z.number().describe('How long it took, in milliseconds.'),
 });
 
+const approval = z.object({
+  state: z
+    .enum(['accepted', 'held'])
+    .describe(
+      '`accepted`: the spec was recorded as accepted, and the next pass acts on it. `held`: `spec` is the accepted one; if there is none, no step of the plan ran.',
+    ),
+  hash: z.string().optional().describe('The hash of the plan for the edited spec.'),
+  blocked: blockedSchema.optional().describe('Why the edited spec waits.'),
+});
+
+export type Approval = z.infer<typeof approval>;
+
 export const decisionSchema = z
   .object({
     format: z.literal(decisionFormat).describe('The format of this record.'),
@@ -151,6 +165,15 @@ export const decisionSchema = z
       .describe('It was larger than the bus takes, so spec and facts are `null`. It cannot be replayed.'),
     nowMs: z.number().describe('The time that the plan was given, in milliseconds since 1970.'),
     plan: plan.optional().describe('What was decided; absent where the pass ended before.'),
+    approval: approval.optional().describe('What became of an edit that needs approval.'),
+    repeats: z
+      .object({
+        count: z.number().describe('How many.'),
+        since: z.string().describe('When the first began.'),
+        until: z.string().describe('When the last began.'),
+      })
+      .optional()
+      .describe('Later passes that found and decided the same. Only in recordings of the first release.'),
     steps: z.array(stepRecord).describe('What came of the steps of the plan, in order.'),
     error: z
       .object({
@@ -180,6 +203,10 @@ export const decisionSchema = z
 
 export type Decision = z.infer<typeof decisionSchema>;
 
+/** A rule of its plan, or else an edit that waits for approval. */
+export const blockedBy = ({ plan, approval }: Pick<Decision, 'plan' | 'approval'>): Blocked | undefined =>
+  plan?.blocked ?? approval?.blocked;
+
 /** After so many failures in a row, which take some 10 s, nobody should have to read a log to hear of them. */
 const lastingFailures = 6;
 
@@ -188,9 +215,10 @@ export const failsLastingly = ({ error, failures = 0 }: Decision): boolean =>
   error !== undefined && failures >= lastingFailures;
 export type StepRecord = z.infer<typeof stepRecord>;
 
-/** Throws DECISION_UNREADABLE, naming the field. */
+/** Reads a record of any release so far. Throws FORMAT_NEWER, or DECISION_UNREADABLE with the field. */
 export function readDecision(record: unknown): Decision {
-  const read = decisionSchema.safeParse(record);
+  refuseNewer('a decision record', (record as { format?: unknown } | null)?.format, highestDecisionFormat);
+  const read = decisionSchema.safeParse(currentDecision(record));
   if (read.success) return read.data;
   const [issue] = read.error.issues;
   throw new QuorateError('DECISION_UNREADABLE', `${issue?.path.join('.')}: ${issue?.message}`);

@@ -23,6 +23,16 @@ export function differencesOf(recorded: Plan, replayed: Plan): Difference[] {
   ];
 }
 
+/** Fields that are written for people. Their words may change with any release. */
+const prose =
+  /^(message|steps\.\d+\.why|blocked\.(rule|evidence|action)|status\.reason|status\.(.+\.)?message)$/;
+
+export const isProse = ({ part }: Difference): boolean => prose.test(part);
+
+/** A condition or status field that the recording version did not report yet. */
+export const isNewInStatus = ({ part, recorded }: Difference): boolean =>
+  part.startsWith('status.') && recorded === shown(undefined);
+
 /** Where other steps are planned, the two lists; where the same are planned with other arguments, those. */
 function stepDifferences(recorded: Step[], replayed: Step[]): Difference[] {
   const [before, after] = [recorded, replayed].map((steps) => steps.map(nameOf).join(', ') || 'none');

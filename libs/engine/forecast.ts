@@ -1,4 +1,5 @@
-import type { Blocked, Engine, Margin, Observed } from './contract.ts';
+import { currentObject } from '../compat/objects.ts';
+import type { Blocked, ClusterStatus, Engine, Margin, Observed } from './contract.ts';
 
 /** What the plans of an engine would do from here on to the end, if nothing came in between. */
 export interface Forecast {
@@ -10,17 +11,23 @@ export interface Forecast {
   /** The last plan, in which it rests, is blocked or was left. */
   reason: string;
   message: string;
+  status: ClusterStatus | undefined;
   blocked: Blocked | undefined;
   marginAtEnd: Margin | undefined;
+  /** Simulated time until the last step. It is no estimate of real time. */
+  simulatedMs: number;
 }
 
 export interface ForecastStep {
+  /** The reconcile that does it, counted from 1. */
+  pass: number;
   /** The situation that it is done in. */
   reason: string;
   step: string;
   /** The name of the object or member that it is about, where it is about one. */
   subject: string | undefined;
   why: string;
+  disruptive: boolean;
   /** The narrowest from this step until the next one. */
   margin: Margin | undefined;
 }
@@ -41,14 +48,17 @@ export async function forecast<Spec, Facts>(
   observed: Observed<Spec, Facts>,
   giveWay?: () => Promise<void>,
 ): Promise<Forecast | undefined> {
-  const simulation = engine.simulate?.(observed);
+  const simulation = engine.simulate?.({
+    ...observed,
+    resource: observed.resource && currentObject(observed.resource),
+  });
   if (!simulation) return undefined;
   const { spec, nowMs } = observed;
   const marginNow = async () => engine.margin?.(await simulation.facts());
   const margin = await marginNow();
   const steps: ForecastStep[] = [];
   let lastStepMs = simulation.nowMs();
-  for (;;) {
+  for (let pass = 1; ; pass++) {
     const facts = await simulation.facts();
     const last = steps.at(-1);
     if (last) last.margin = narrower(last.margin, engine.margin?.(facts));
@@ -56,17 +66,18 @@ export async function forecast<Spec, Facts>(
     for (const planned of plan.steps) {
       const outcome = await simulation.act(planned);
       if (outcome === 'done') {
-        const { step, subject, why } = planned;
-        steps.push({ reason: plan.reason, step, subject, why, margin: await marginNow() });
+        const { step, subject, why, disruptive = false } = planned;
+        steps.push({ pass, reason: plan.reason, step, subject, why, disruptive, margin: await marginNow() });
         lastStepMs = simulation.nowMs();
       }
       if (outcome === 'moved' || outcome === 'failed') break;
     }
     const isAtRest = simulation.nowMs() - lastStepMs >= restMs;
     if (isAtRest || simulation.nowMs() - nowMs > longestMs) {
-      const { reason, message, blocked } = plan;
+      const { reason, message, status, blocked } = plan;
       const end = !isAtRest ? 'unfinished' : blocked ? 'blocked' : 'rests';
-      return { margin, steps, end, reason, message, blocked, marginAtEnd: await marginNow() };
+      const [marginAtEnd, simulatedMs] = [await marginNow(), lastStepMs - nowMs];
+      return { margin, steps, end, reason, message, status, blocked, marginAtEnd, simulatedMs };
     }
     simulation.tick();
     await giveWay?.();

@@ -23,11 +23,12 @@ const muchLaterMs = 24 * 3_600_000;
  * that anything woke leaves nothing: once nothing has happened for a while, one by the clock confirms what it saw. Pure.
  */
 export function sightOf(engine: Engine, decision: Decision): Sight | undefined {
-  const { plan, error, facts, nowMs, wokenBy } = decision;
+  const { plan, error, approval, facts, nowMs, wokenBy } = decision;
   if (wokenBy.length > 0) return undefined;
-  if (!engine.look || !plan || plan.steps.length > 0 || error) return undefined;
+  if (!engine.look || !plan || plan.steps.length > 0 || error || approval?.state === 'accepted')
+    return undefined;
   const laterMs = Math.min(nowMs + muchLaterMs, (plan.dueAtMs ?? Number.POSITIVE_INFINITY) - 1);
-  const later = replay(engine, { ...decision, nowMs: laterMs });
+  const later = replay(engine, { ...decision, nowMs: laterMs }, 'exactly');
   const answers = later.outcome === 'equal' ? engine.look.answers(facts) : undefined;
   if (answers === undefined) return undefined;
   const members = Object.entries(answers).map(

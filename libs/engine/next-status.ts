@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { blockedText, type StandingBlock } from './blocked.ts';
 import type { Condition } from './contract.ts';
 import type { Decision } from './decision.ts';
-import { failing, type Standing, standingOf } from './standing.ts';
+import { approvalRequired, failing, type Standing, standingOf } from './standing.ts';
 
 /** So long an error stands in a status before other words for it are told, in milliseconds. */
 const tellAgainMs = 10 * 60_000;
@@ -55,7 +55,7 @@ export function nextStatus(
     ? blockedNow(standing, current, nowIso)
     : { condition: undefined, blocked: before };
   const asked = [
-    ...(wanted?.conditions ?? []).map((each) => ({ condition: each, by: planned })),
+    ...(wanted?.conditions ?? []).map((each) => ({ condition: withHeldEdit(each, planned), by: planned })),
     ...(condition ? [{ condition, by: judged }] : []),
   ];
   const conditions = [...(current.conditions ?? [])];
@@ -68,6 +68,13 @@ export function nextStatus(
   const observedGeneration = last.resource?.generation;
   const next = { ...(wanted ?? rest), observedGeneration, conditions, ...(blocked && { blocked }) };
   return isDeepStrictEqual(next, current) ? undefined : next;
+}
+
+/** The plan is for the accepted spec, and the condition is read as being about the edited one. */
+function withHeldEdit(condition: Condition, planned: Decision | undefined): Condition {
+  const held = planned?.approval?.blocked;
+  if (condition.type !== 'SpecApplied' || held === undefined) return condition;
+  return { type: condition.type, status: 'False', reason: approvalRequired, message: held.evidence };
 }
 
 function written(

@@ -1,3 +1,4 @@
+import { currentObject, withCurrentObjects } from '../compat/objects.ts';
 import type { ReadableKube } from '../kube/kube.ts';
 import type { KubeObject } from '../kube/object.ts';
 import type { Engine, ObserveContext, Observed } from './contract.ts';
@@ -8,8 +9,9 @@ export async function observeAhead(
   context: ObserveContext,
   isThere: boolean,
 ): Promise<Pick<Observed, 'facts' | 'objects'>> {
-  const memory = remembering(context.kube);
-  const look = () => engine.observe({ ...context, kube: memory.kube });
+  const memory = remembering(withCurrentObjects(context.kube));
+  const resource = context.resource && currentObject(context.resource);
+  const look = () => engine.observe({ ...context, resource, kube: memory.kube });
   let facts = await look();
   // The first questions of a process are its slowest: nobody is taken for silent who has not been asked twice.
   if (isThere && engine.margin?.(facts)?.away.length !== 0) facts = await look();

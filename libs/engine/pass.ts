@@ -1,9 +1,11 @@
+import { currentObject, withCurrentObjects } from '../compat/objects.ts';
 import { QuorateError } from '../errors/catalogue.ts';
 import { resourceTypeOf } from '../kube/definition.ts';
 import { type ClusterKey, formatKey } from '../kube/key.ts';
 import type { Kube } from '../kube/kube.ts';
 import type { KubeObject, ResourceType } from '../kube/object.ts';
 import { act, checkHeld, describeFailure } from './act.ts';
+import { inForce, rule } from './approval.ts';
 import { type Elsewhere, elsewhere, mainChannel } from './channel.ts';
 import type { Engine, StepAction } from './contract.ts';
 import { decide } from './decide.ts';
@@ -42,7 +44,8 @@ export interface PassOptions {
  * is a redacted copy. A plan passes a secret on or compares it, and never looks into it: so the copy leads to the same.
  */
 export async function runPass(options: PassOptions): Promise<Decision> {
-  const { engine, kube, key, now, signal } = options;
+  const { engine, key, now, signal } = options;
+  const kube = withCurrentObjects(options.kube);
   /** What JSON keeps of it, without its secrets. */
   const recorded = <Value>(value: Value): Value => redact(plainJson(value), options.digestKey);
   const type = resourceTypeOf(engine.resource);
@@ -66,7 +69,7 @@ export async function runPass(options: PassOptions): Promise<Decision> {
     durationMs: { observe: 0, plan: 0, act: 0 },
   };
   try {
-    const read = await kube.get(type, key.namespace, key.name, signal);
+    const read = await options.kube.get(type, key.namespace, key.name, signal);
     if (read) decision.resource = identify(read);
     const { channel = mainChannel } = options.scope;
     // A resource that is gone says nothing. What it left behind goes, whoever of the main channel comes first, as Kubernetes would have it.
@@ -83,7 +86,8 @@ export async function runPass(options: PassOptions): Promise<Decision> {
       const acted = await act(handing, plan.steps, { key, kube, signal }, now, []);
       return { ...decision, steps: acted.records, ...(acted.error && { error: acted.error }) };
     }
-    const resource = read && fit(read);
+    const edited = read && fit(currentObject(read));
+    const resource = edited && inForce(engine, edited);
     const facts = plainJson(await engine.observe({ key, kube, resource, signal }));
     decision.facts = recorded(facts);
     decision.nowMs = now();
@@ -103,7 +107,12 @@ export async function runPass(options: PassOptions): Promise<Decision> {
     const plannedMs = now();
     decision.durationMs.plan = plannedMs - decision.nowMs;
 
-    const acted = await act(engine, plan.steps, { key, kube, resource, signal }, now, [given, facts]);
+    const ruling = edited && rule(engine, edited, facts, plan);
+    if (ruling) decision.approval = ruling.approval;
+    const acting =
+      edited && ruling?.steps ? { ...engine, steps: { acceptSpec: annotate(type, edited) } } : engine;
+    const known = [given, edited?.['spec'], facts];
+    const acted = await act(acting, ruling?.steps ?? plan.steps, { key, kube, resource, signal }, now, known);
     decision.steps = acted.records;
     if (acted.error) decision.error = acted.error;
     decision.durationMs.act = now() - plannedMs;

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
 import { z } from 'zod';
+import { type RepeatLine, withRepeats } from '../compat/records.ts';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import { type Decision, readDecision } from './decision.ts';
 
@@ -35,6 +36,14 @@ const recordedEvent = z.object({
 const lineSchema = z.union([
   z.object({ decision: z.unknown() }).refine((line) => line.decision !== undefined),
   z.object({ event: recordedEvent }),
+  z.object({
+    repeat: z.object({
+      decision: z.string(),
+      count: z.number(),
+      firstTime: z.string(),
+      lastTime: z.string(),
+    }),
+  }),
 ]);
 
 const footerSchema = z.object({
@@ -94,10 +103,13 @@ export function decodeLines(lines: readonly string[], checksum: string): Recordi
   const { sha256, ...counts } = footer.data.end;
   if (checksum !== sha256) throw refused('its content is not what was written: the checksum differs');
   const recording: Recording = { header, decisions: [], events: [] };
-  for (const [index, text] of lines.slice(1, -1).entries()) addEntry(recording, text, index + 2);
+  const repeats: RepeatLine[] = [];
+  for (const [index, text] of lines.slice(1, -1).entries()) addEntry(recording, repeats, text, index + 2);
   const found = { decisions: recording.decisions.length, events: recording.events.length };
   if (JSON.stringify(found) !== JSON.stringify(counts)) throw refused('it holds less than its end says');
-  return recording;
+  return repeats.length === 0
+    ? recording
+    : { ...recording, decisions: withRepeats(recording.decisions, repeats) };
 }
 
 function linesOf(file: Uint8Array): string[] {
@@ -124,11 +136,12 @@ function headerOf(line: string | undefined): RecordingHeader {
   throw refused(`its header: ${issue?.path.join('.')}: ${issue?.message}`);
 }
 
-function addEntry(recording: Recording, text: string, line: number): void {
+function addEntry(recording: Recording, repeats: RepeatLine[], text: string, line: number): void {
   const read = lineSchema.safeParse(jsonOf(text, line));
   if (!read.success) throw refused(`line ${line} is no entry of a recording`);
   const entry = read.data;
   if ('event' in entry) recording.events.push(entry.event);
+  else if ('repeat' in entry) repeats.push(entry.repeat);
   else recording.decisions.push(readDecision(entry.decision));
 }
 

@@ -99,10 +99,21 @@ test('an engine that decides differently is shown by what differs, and by nothin
     ...planner,
     plan: (...[spec, facts, nowMs]: Parameters<Planner['plan']>) => planner.plan(spec, facts, nowMs + 1),
   };
-  assert.deepEqual(replay(other, recorded()), {
+  assert.deepEqual(replay(other, recorded()), { outcome: 'equal' }, 'prose is no decision');
+  assert.deepEqual(replay(other, recorded(), 'exactly'), {
     outcome: 'different',
     differences: [{ part: 'message', recorded: '1 missing at 7', replayed: '1 missing at 8' }],
   });
+});
+
+test('a later version may add to the status, and the same version may not', () => {
+  const plan: Planner['plan'] = (...given) => {
+    const { status, ...rest } = planner.plan(...given);
+    const added = { type: 'New', status: 'True' as const, reason: 'R', message: 'M' };
+    return { ...rest, status: status && { ...status, conditions: [...status.conditions, added] } };
+  };
+  assert.equal(replay({ ...planner, plan, version: 3 }, recorded()).outcome, 'equal');
+  assert.equal(replay({ ...planner, plan }, recorded()).outcome, 'different');
 });
 
 test('a plan that failed fails again, one that fails now is a difference, and without facts there is nothing to say', () => {

@@ -2,7 +2,7 @@ import { messageOf } from '../errors/catalogue.ts';
 import type { Plan } from './contract.ts';
 import { decide, type Planner } from './decide.ts';
 import type { Decision } from './decision.ts';
-import { type Difference, differencesOf } from './difference.ts';
+import { type Difference, differencesOf, isNewInStatus, isProse } from './difference.ts';
 
 /** What became of one record: planned again from its own facts, it is the same, or not. */
 export type Replayed =
@@ -13,9 +13,10 @@ export type Replayed =
 
 /**
  * Plans once more from what a pass saw, as the code at hand decides, and compares with what was recorded. Pure: nothing
- * is read and nothing is touched, whatever the record says.
+ * is read and nothing is touched, whatever the record says. Unless it is to compare `exactly`, it ignores prose, and what a later version of
+ * the engine adds to the status.
  */
-export function replay(planner: Planner, decision: Decision): Replayed {
+export function replay(planner: Planner, decision: Decision, how?: 'exactly'): Replayed {
   const { spec, facts, nowMs, resource, plan: recorded } = decision;
   if (decision.cut || (recorded === undefined && !hasFailedToPlan(decision))) return { outcome: 'undecided' };
   let replayed: Plan;
@@ -35,7 +36,11 @@ export function replay(planner: Planner, decision: Decision): Replayed {
     return compared(recorded?.reason ?? `no plan: ${decision.error?.message}`, failed);
   }
   if (recorded === undefined) return compared(`no plan: ${decision.error?.message}`, replayed.reason);
-  const differences = differencesOf(recorded as Plan, replayed);
+  const isLater = planner.version > decision.engine.version;
+  const matters = (found: Difference) => !isProse(found) && !(isLater && isNewInStatus(found));
+  const differences = differencesOf(recorded as Plan, replayed).filter(
+    (found) => how === 'exactly' || matters(found),
+  );
   return differences.length === 0 ? { outcome: 'equal' } : { outcome: 'different', differences };
 }
 

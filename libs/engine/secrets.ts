@@ -6,8 +6,8 @@ import { createHmac } from 'node:crypto';
  * sent is a redacted copy.
  */
 
-/** An annotation with a copy of the whole object, as text. */
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
+/** Annotations with a copy of the spec, as text. */
+const specCopies = ['kubectl.kubernetes.io/last-applied-configuration', 'quorate.io/accepted-spec'];
 
 /**
  * A copy of plain JSON with a token in place of each secret: the same for the same value, so that a change still
@@ -56,7 +56,7 @@ type Replace = (secret: string) => string;
 function replaceSecrets(json: unknown, replace: Replace): unknown {
   const isSecret = (json as { kind?: unknown } | null)?.kind === 'Secret';
   return mapFields(json, (value, field) => {
-    if (field === lastApplied) return undefined;
+    if (specCopies.includes(field)) return undefined;
     if (isSecret && (field === 'data' || field === 'stringData')) return replaceAll(value, replace);
     if (!/^env$|Env$/.test(field) || typeof value !== 'object') return replaceSecrets(value, replace);
     // A map is a mistake, but no schema keeps it out of the values of a Preset.

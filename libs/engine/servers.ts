@@ -17,6 +17,8 @@ export interface Servers {
   downloads?: Downloads;
   /** What prints the version of the server, or of what it runs on. */
   versionCommand?: [string, ...string[]];
+  /** Environment variables that name the file of a program in place of the one on PATH: variable → program. */
+  variables?: Record<string, string>;
   /** The id of the user that it runs as, where it refuses to be root. */
   user?: number;
   /**

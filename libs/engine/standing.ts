@@ -8,15 +8,18 @@ export type Standing = { reason: string; blocked: Blocked } | 'free';
 /** The reason of what fails, and is tried again and again. */
 export const failing = 'Failing';
 
+export const approvalRequired = 'ApprovalRequired';
+
 /**
  * Whether the cluster is blocked, by a rule of its plan or by an answer that no retry changes; `undefined` when
  * this pass could not tell. Pure.
  */
 export function standingOf(decision: Decision): Standing | undefined {
-  const { plan, error } = decision;
+  const { plan, approval, error } = decision;
   const refused = error && refusalOf(error);
   if (refused) return refused;
   if (plan?.blocked) return { reason: plan.reason, blocked: plan.blocked };
+  if (approval?.blocked) return { reason: approvalRequired, blocked: approval.blocked };
   if (error && failsLastingly(decision)) {
     const rule = 'what fails is tried again until it succeeds, at least twice a minute';
     return { reason: failing, blocked: { rule, evidence: error.message, action: actionFor(error.code) } };
@@ -33,6 +36,10 @@ const refusals: Partial<Record<ErrorCode, { reason: string; rule: string }>> = {
   KUBE_ADMISSION_REFUSED: {
     reason: 'AdmissionRefused',
     rule: "what the Kubernetes cluster's own rules forbid is not made",
+  },
+  FORMAT_NEWER: {
+    reason: 'FormatNewer',
+    rule: 'nothing is done with state that this version might misread',
   },
   SPEC_UNFIT: {
     reason: 'SpecUnfit',

@@ -21,6 +21,6 @@ export const exampleCluster = {
   /** One to begin with on a Kubernetes that pulls images, for the notes of the chart. */
   first: {
     ...{ apiVersion: 'etcd.database.coreos.com/v1beta2', kind: 'EtcdCluster' },
-    ...{ metadata: { name: 'example' }, spec: { size: 3, version: '3.5.16' } },
+    ...{ metadata: { name: 'example' }, spec: { size: 3 } },
   },
 };

@@ -1,4 +1,5 @@
 import { registerHooks } from 'node:module';
+import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { z } from 'zod';
 import type { Engine } from '../engine/contract.ts';
@@ -32,12 +33,17 @@ export async function outsideEngines(named = ''): Promise<Engine[]> {
   const parentURL = pathToFileURL(`${process.cwd()}/`).href;
   registerHooks({
     resolve(specifier, context, next) {
-      if (specifier.startsWith('quorate/'))
-        return next(new URL(specifier.replace('quorate/', '../../'), import.meta.url).href, context);
+      if (/^quorate(\/|$)/.test(specifier)) return next(ownModule(specifier), context);
       return next(specifier, context.parentURL === import.meta.url ? { ...context, parentURL } : context);
     },
   });
   return Promise.all(names.map(load));
+}
+
+/** In the npm package, the modules are compiled. */
+function ownModule(specifier: string): string {
+  const path = specifier === 'quorate' ? 'libs/sdk/index.ts' : specifier.slice('quorate/'.length);
+  return new URL(`../../${path.replace(/\.ts$/, extname(import.meta.filename))}`, import.meta.url).href;
 }
 
 async function load(name: string): Promise<Engine> {

@@ -24,6 +24,11 @@ export const catalogue = {
     'the spec is too long or too deep to be worked with',
     'Shorten the named field; the running cluster stays as it is until then.',
   ),
+  FORMAT_NEWER: entry(
+    false,
+    'a later version of Quorate wrote this',
+    'Use that version of Quorate, or a later one.',
+  ),
   // Configuration and start
   CONFIG_INVALID: entry(false, 'a setting is missing or wrong', 'Correct the named setting and start again.'),
   PROGRAM_MISSING: entry(
@@ -169,7 +174,7 @@ export const catalogue = {
   DECISION_UNREADABLE: entry(
     false,
     'a decision record does not have the published format',
-    'Look at it in the stream DEAD; another program or another version wrote it.',
+    'Another program wrote it. If it came from NATS, the stream DEAD has it.',
   ),
   NOT_RECORDED: entry(
     false,

@@ -1,4 +1,6 @@
+import { existsSync } from 'node:fs';
 import type { RequestOptions } from 'node:https';
+import { delimiter } from 'node:path';
 import type { KubeConfig } from '@kubernetes/client-node';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import type { CredentialsSource } from './credentials.ts';
@@ -7,7 +9,7 @@ import { openLibrary } from './library.ts';
 /** What the client library assumes where it finds no kubeconfig at all. */
 const nothingFound = 'http://localhost:8080';
 
-/** Where a kubeconfig is: in a file, or here as text; or else where kubectl would take it from. */
+/** Where a kubeconfig is: in a file or a list of files as in KUBECONFIG, or here as text; or else where kubectl would take it from. */
 export interface KubeconfigSource {
   path?: string | undefined;
   text?: string | undefined;
@@ -48,12 +50,32 @@ export function presentNamespace(): string {
   return config.getContextObject(config.getCurrentContext())?.namespace || 'default';
 }
 
-function loadKubeConfig({ path, text }: KubeconfigSource): KubeConfig {
+export const contextNames = (): string[] => loadKubeConfig({}).contexts.map(({ name }) => name);
+
+/** As kubectl merges them: of entries with one name the first counts, and so does the first current context. */
+function loadFiles(config: KubeConfig, paths: string[]): void {
+  const files = (paths.length > 1 ? paths.filter((path) => existsSync(path)) : paths).map((path) => {
+    const file = new (openLibrary().KubeConfig)();
+    file.loadFromFile(path);
+    return file;
+  });
+  config.loadFromOptions({
+    clusters: files.flatMap(({ clusters }) => clusters),
+    users: files.flatMap(({ users }) => users),
+    contexts: files.flatMap(({ contexts }) => contexts),
+    currentContext: files.find(({ currentContext }) => currentContext)?.currentContext,
+  });
+}
+
+function loadKubeConfig({
+  text,
+  path = text === undefined ? process.env['KUBECONFIG'] || undefined : undefined,
+}: KubeconfigSource): KubeConfig {
   const config = new (openLibrary().KubeConfig)();
   try {
     if (text !== undefined) config.loadFromString(text);
     else if (path === undefined) config.loadFromDefault();
-    else config.loadFromFile(path);
+    else loadFiles(config, path.split(delimiter));
   } catch (error) {
     throw new QuorateError('CONFIG_INVALID', `kubeconfig ${path ?? ''}: ${messageOf(error)}`);
   }

@@ -7,6 +7,7 @@ import { memberNumber } from './names.ts';
 import type { Notes } from './notes.ts';
 import { isOpen } from './notes.ts';
 import { afterDelete, defaultKeep, foundAnnotation, outlivingAnnotations } from './objects/claim.ts';
+import { madeForAnnotation } from './objects/made-with.ts';
 import { ownLabels } from './objects/owned.ts';
 import type { TakeClaim } from './steps/claims.ts';
 import type { World } from './world.ts';
@@ -45,11 +46,15 @@ export function notesOn(cluster: string, claims: ClaimFact[]): Notes | undefined
 /** Makes it a claim of this cluster, with all that it says for the time after that. */
 export const taken = (
   { rules, cluster, template }: World,
-  { name, uid, resourceVersion, group }: ClaimFact,
+  { name, uid, resourceVersion, group, madeFor, otherOwners }: ClaimFact,
   notes: Notes | undefined,
 ): TakeClaim => ({
   ...{ name, uid, resourceVersion },
-  annotations: outlivingAnnotations(rules, cluster, template, notes),
+  annotations: {
+    ...outlivingAnnotations(rules, cluster, template, notes),
+    ...(otherOwners && { [madeForAnnotation]: madeFor }),
+  },
+  ...(otherOwners && { ownerReferences: otherOwners }),
   labels: ownLabels(rules, cluster, name, group),
 });
 
@@ -79,7 +84,7 @@ export function mendClaims(world: World): Step[] {
       // Where the notes on the resource are lost, those on its claims are what is left of them.
       const own = notes ? (noted.includes(claim) ? notes : undefined) : notesOn(cluster.name, [claim]);
       const isSame = isDeepStrictEqual(claim.afterDelete, afterDelete(template, own));
-      if (isSame && claim.keepUntilMs === undefined) return [];
+      if (isSame && claim.keepUntilMs === undefined && !claim.otherOwners) return [];
       return [takeClaim(world, claim, own, 'says what is to become of it when its cluster is deleted')];
     });
 }

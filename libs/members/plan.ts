@@ -10,6 +10,7 @@ import { mendClaims, returned, withNotes } from './outliving.ts';
 import type { Rules } from './rules.ts';
 import { goneDecision } from './situations/death.ts';
 import { statusOf } from './status.ts';
+import { versionSupported } from './support.ts';
 import { unissuedCause } from './tls.ts';
 import { type Decided, type Situation, type World, worldOf } from './world.ts';
 import { tellZones } from './zone.ts';
@@ -85,6 +86,7 @@ export const planBy =
     const dueAtMs = Math.min(
       ...[nextBackupMs(world), decided.dueAtMs].map((dueMs) => dueMs ?? Number.POSITIVE_INFINITY),
     );
+    const versions = rules.versions?.(spec);
     const whole = {
       ...said,
       ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
@@ -94,6 +96,9 @@ export const planBy =
         ...returned(seen),
         ...backedUp(world),
         ...continuouslyKept(seen),
+        ...(versions
+          ? [versionSupported(versions, seen.template.version, seen.template.paths.version, nowMs)]
+          : []),
       ],
     };
     return { ...complete(reason, due, whole), ...(Number.isFinite(dueAtMs) && { dueAtMs }) };
@@ -107,14 +112,20 @@ function classify<Where>(runbook: Situation<Where>[], world: Where): [string, De
   throw new Error('the last situation of a runbook applies always');
 }
 
+/** What a person can do, by the code of the error. */
+const lastingCauses: Record<string, string> = {
+  KUBE_FORBIDDEN: "give the worker the rights that this version's chart gives it",
+  FORMAT_NEWER: 'upgrade Quorate to the version that wrote it, or a later one',
+};
+
 function unreadable(unread: { code?: string; error: string }[]): Plan {
   const textOf = (answers: { error: string }[]) => answers.map(({ error }) => error).join('; ');
-  // What else keeps it from being read passes, and nobody can be told meanwhile.
-  const forbidden = unread.filter(({ code }) => code === 'KUBE_FORBIDDEN');
+  // Any other cause is transient, and cannot be reported meanwhile.
+  const lasting = unread.filter(({ code = '' }) => code in lastingCauses);
   const blocked: Blocked = {
     rule: 'nothing is done to a cluster that cannot be read as a whole',
-    evidence: textOf(forbidden),
-    action: "give the worker the rights that this version's chart gives it",
+    evidence: textOf(lasting),
+    action: lastingCauses[lasting[0]?.code ?? ''] ?? '',
   };
   return {
     reason: 'Unreadable',
@@ -122,7 +133,7 @@ function unreadable(unread: { code?: string; error: string }[]): Plan {
     steps: [],
     status: undefined,
     requeueAfterMs: 1000,
-    ...(forbidden.length > 0 && { blocked }),
+    ...(lasting.length > 0 && { blocked }),
   };
 }
 

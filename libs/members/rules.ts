@@ -6,6 +6,7 @@ import type { ExternalAccess } from './external-access.ts';
 import type { Cluster, ClusterName } from './names.ts';
 import type { ClaimSpec } from './objects/made-with.ts';
 import type { PodSpec } from './pod-spec.ts';
+import type { Versions } from './support.ts';
 import type { MemberTls } from './tls.ts';
 
 /**
@@ -18,6 +19,8 @@ export interface Rules<Spec = any, Said = any, Start = any> {
   /** The first part of every key; also the name of the container that runs it. */
   name: string;
   resource: ResourceDefinition & { spec: z.ZodType<Spec> };
+  /** The releases of the database that this spec runs, for the condition `VersionSupported`. */
+  versions?(spec: Spec): Versions;
   /** That of the first member: its name is `<cluster>-<firstNumber>`. */
   firstNumber: 0 | 1;
   /** The most members that a cluster can have. */
@@ -26,6 +29,8 @@ export interface Rules<Spec = any, Said = any, Start = any> {
   labels?(cluster: ClusterName, member: string | undefined): Record<string, string>;
   /** Where this API is that of another operator: the labels by which the pods of a cluster are found that it has made. */
   formerLabels?(cluster: ClusterName): Record<string, string>;
+  /** Where users of this API read the version of a pod: an annotation beside Quorate's own. */
+  versionAnnotation?: string;
   template(spec: Spec): Template;
   /**
    * Members are numbered without gaps, and a number is used again, as in a StatefulSet. Else none ever is: `situations/voting.ts`

@@ -10,7 +10,7 @@ import { type Decided, type World, wantedNames } from './world.ts';
 /** The status of all our own kinds, and how it is made. No text in it is empty: API servers before 1.21 take that for null. */
 
 const conditionTypes =
-  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on.';
+  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster. VersionSupported: False if the version is end of life. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on.';
 
 export const memberStatus = observedStatus(conditionTypes).extend({
   phase: z

@@ -1,14 +1,13 @@
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
+import { sampleEventLoopLag } from './event-loop-lag.ts';
 import { version } from './version.ts';
 
 /** The metrics of one process: those of the process itself, and what runs in it. Services add their own. */
 export function createMetrics(service: string): Registry {
   const registry = new Registry();
-  // To measure the delays of the event loop wakes an idle process a hundred times a second. That cannot be turned off, only
-  // made rare, and then the numbers mean nothing. `nodejs_eventloop_lag_seconds` is measured at each scrape, and stays.
+  // Node's own monitor of the event loop would wake an idle process a hundred times a second. It cannot be turned off.
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: 3_600_000 });
-  for (const which of ['min', 'max', 'mean', 'stddev', 'p50', 'p90', 'p99'])
-    registry.removeSingleMetric(`nodejs_eventloop_lag_${which}_seconds`);
+  sampleEventLoopLag(registry);
   new Gauge({
     name: 'quorate_build_info',
     help: 'Always 1; says which service in which version runs on which Node',

@@ -3,6 +3,7 @@ import type { Readable, Transform, Writable } from 'node:stream';
 import { Writable as Sink } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
+import { refuseNewer } from '../../libs/compat/format.ts';
 import type { Copying, WholeCheck } from '../../libs/engine/copying.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import type { BackupSource, VerifyJob } from '../../libs/members/backup/job.ts';
@@ -15,10 +16,12 @@ export interface Cipher {
   decrypt(): Transform;
 }
 
-/** The manifest of the backup in this folder. Throws BACKUP_MISSING where there is none, BACKUP_DAMAGED where it is not one. */
+/** The manifest of the backup in this folder. Throws BACKUP_MISSING where there is none, BACKUP_DAMAGED where it is not one, and FORMAT_NEWER. */
 export async function readManifest(store: Store, folder: string, signal: AbortSignal): Promise<Manifest> {
   const name = `${folder}/${manifestName}`;
-  const read = manifest.safeParse(await readJson(await store.read(name, signal), name));
+  const found = await readJson(await store.read(name, signal), name);
+  refuseNewer(name, (found as { format?: unknown } | null)?.format, manifest.shape.format.value);
+  const read = manifest.safeParse(found);
   if (!read.success)
     throw new QuorateError('BACKUP_DAMAGED', `${name} is no manifest: ${read.error.message}`);
   return read.data;

@@ -65,7 +65,7 @@ async function* readable(records: AsyncIterable<object>): AsyncGenerator<Decisio
     try {
       decision = readDecision(record);
     } catch (error) {
-      if (!isError(error, 'DECISION_UNREADABLE')) throw error;
+      if (!isError(error, 'DECISION_UNREADABLE') && !isError(error, 'FORMAT_NEWER')) throw error;
       continue;
     }
     yield decision;

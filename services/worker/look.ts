@@ -53,6 +53,9 @@ export function createLooks(options: {
       return changed.length === 0 ? 'same' : { eventId: `look/${changed.join(',')}` };
     },
     after(engine, decision) {
+      // The plan asks to go on at once, but none of its steps may run before an approval, which is an event.
+      const isHeld = decision.approval?.state === 'held' && decision.steps.length === 0;
+      if (isHeld && decision.plan?.steps.length) return { requeueAfterMs: longestMs };
       const { dueAtMs = Number.POSITIVE_INFINITY } = decision.plan ?? {};
       const { requeueAfterMs = Math.max(0, dueAtMs - now()) } = decision.plan ?? {};
       if (requeueAfterMs === Number.POSITIVE_INFINITY) return {};

@@ -63,9 +63,9 @@ const hasDone = ({ outcome }: StepRecord): boolean => outcome === 'done';
 
 /** What was seen and decided, but for when and how fast. */
 function digestOf(decision: Decision): string {
-  const { engine, resource, spec, facts, plan, error, nothingNew } = decision;
+  const { engine, resource, spec, facts, plan, approval, error, nothingNew } = decision;
   const failure = error && [error, failsLastingly(decision)];
   return createHash('sha256')
-    .update(JSON.stringify([engine, resource, spec, facts, plan, failure, nothingNew]))
+    .update(JSON.stringify([engine, resource, spec, facts, plan, approval, failure, nothingNew]))
     .digest('base64');
 }

@@ -14,11 +14,11 @@ const entries = [
 
 /** Files of ours that may be reached; what observes, acts, or speaks to a server is not among them. */
 const pure = [
-  /^libs\/errors\//,
+  /^libs\/(errors|compat)\//,
   /^libs\/engine\/(?!pass|act|testing)/,
   /^libs\/members\/(?!observe\.ts|look\.ts|(backup|restore|preset|upgrade)\/(observe|engine|steps)\.ts|steps\/(?!plan\.ts)|testing\/)/,
   /^libs\/store\/place\.ts$/,
-  /^libs\/engines\/(planners|names)\.ts$/,
+  /^libs\/engines\/(planners|names|versions)\.ts$/,
   /^libs\/engines\/[^/]+\/(?!index\.ts|observe\.ts|steps\/(?!plan\.ts)|steps\.ts|client\/|testing\/)/,
   /^libs\/kube\/(object|definition|key|merge-patch)\.ts$/,
   /^services\/cli\/(replay\/(results|lines)|show\/paint)\.ts$/,

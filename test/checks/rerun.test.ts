@@ -19,7 +19,7 @@ test('each command that repeats a seed begins with npx or npm', () => {
 });
 
 test("in a person's shell, npx starts the Node of the project", () => {
-  const { dependencies, devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const { optionalDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
   const folders = (process.env['PATH'] ?? '').split(delimiter);
   const env = {
     ...process.env,
@@ -27,6 +27,6 @@ test("in a person's shell, npx starts the Node of the project", () => {
   };
   assert.equal(
     execFileSync('npx', ['--offline', 'node', '--version'], { env, encoding: 'utf8' }).trim(),
-    `v${{ ...dependencies, ...devDependencies }.node}`,
+    `v${optionalDependencies[`node-linux-${process.arch}`]}`,
   );
 });

@@ -58,6 +58,8 @@ test('the status has every field that users of the etcd operator know', async ()
     SpecApplied: 'True',
     Degraded: 'False',
     Blocked: 'False',
+    // The example of the etcd operator names a version of 2018.
+    VersionSupported: 'False',
   });
   for (const condition of conditions as unknown as Record<string, string>[]) {
     assert.match(condition['lastTransitionTime'] ?? '', /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/);
@@ -210,6 +212,7 @@ const expected: Record<string, RegExp> = {
   'kubectl exec': /OK|hello/,
   'kubectl delete pod': /deleted/,
   'kubectl scale': /scaled/,
+  'kubectl quorate': /example-etcd-cluster/,
   'kubectl explain': /FIELDS:/,
   'npx quorate': /example-etcd-cluster|Usage/,
 };

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { currentObject } from '../../libs/compat/objects.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { memberNumber } from '../../libs/members/names.ts';
 import { notesAnnotation, parseNotes } from '../../libs/members/notes.ts';
@@ -29,8 +30,9 @@ export function lookOf(watched: Watched, name: string): string {
 export function checkNumbers(watched: Watched, name: string): void {
   const carriers = watched.carriers(name);
   for (const [member, uids] of carriers) assert.equal(uids.size, 1, `${member} has begun twice`);
+  const resource = watched.resource(name);
   const notes = parseNotes(
-    watched.resource(name)?.metadata.annotations?.[notesAnnotation],
+    resource && currentObject(resource).metadata.annotations?.[notesAnnotation],
     Number.POSITIVE_INFINITY,
   );
   assert.ok(notes.state === 'recorded' && notes.notes.formed, `${name} has no notes`);

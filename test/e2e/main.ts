@@ -49,7 +49,16 @@ const filesAtOnce = { sandbox: 3, real: 2 };
  */
 const alone: Record<'sandbox' | 'real', string[]> = {
   sandbox: ['cassandra'],
-  real: ['life', 'smoke', 'interrupted', 'installed', 'node', 'operator-upgrade'],
+  real: [
+    'life',
+    'smoke',
+    'interrupted',
+    'installed',
+    'node',
+    'operator-upgrade',
+    'release-upgrade',
+    'versions',
+  ],
 };
 
 /**
@@ -72,6 +81,9 @@ const sandboxOnly = [
   ...['kafka', 'mongodb', 'cassandra', 'cassandra-backups'],
 ];
 
+/** They need images or an installation of their own. */
+const namedOnly = ['release-upgrade', 'versions'];
+
 async function runWanted(
   files: string[],
   { only, except }: Options,
@@ -80,7 +92,9 @@ async function runWanted(
   const unknown = [...only, ...except].filter((name) => !files.some((file) => nameOf(file) === name));
   if (unknown.length > 0) throw new Error(`no such test file: ${unknown.join(', ')}`);
   const isAsked = (name: string) =>
-    only.length === 0 ? kubernetes === 'sandbox' || !sandboxOnly.includes(name) : only.includes(name);
+    only.length === 0
+      ? kubernetes === 'sandbox' || ![...sandboxOnly, ...namedOnly].includes(name)
+      : only.includes(name);
   // What takes longest begins first, so that nothing is left to run alone at the end.
   const wanted = files
     .filter((file) => isAsked(nameOf(file)) && ![...last, ...except].includes(nameOf(file)))
@@ -121,7 +135,7 @@ async function checkRights(kubectl: Kubectl, auditLog: string, isWhole: boolean)
 }
 
 async function runOnReal(options: Options, kubeconfig: string): Promise<FileResult[]> {
-  const { image, nextImage, auditLog, only } = options;
+  const { image, nextImage, fromRelease, auditLog, only } = options;
   const kubectl = createKubectl(process.env['KUBECTL'] ?? 'kubectl', kubeconfig);
   const helm = createHelm(process.env['HELM'] ?? 'helm', kubeconfig);
   process.env[runVariable] = randomBytes(4).toString('hex');
@@ -133,7 +147,7 @@ async function runOnReal(options: Options, kubeconfig: string): Promise<FileResu
       await install(kubectl, helm, chartArguments(options));
     });
     console.log(await helm('status', releaseName, '--namespace', operatorNamespace));
-    writeBench({ kubernetes: 'real', kubeconfig, operatorNamespace, image, nextImage });
+    writeBench({ kubernetes: 'real', kubeconfig, operatorNamespace, image, nextImage, fromRelease });
     const files = globSync(['test/e2e/*.test.ts', 'test/e2e/real/*.test.ts']);
     const results = await runWanted(files, options, 'real');
     if (auditLog !== undefined) results.push(await checkRights(kubectl, auditLog, only.length === 0));

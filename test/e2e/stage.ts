@@ -59,7 +59,8 @@ async function startStage(bench: Bench | undefined, servers: Servers[]): Promise
   const file = basename(process.argv[1] ?? 'test').replace(/\.test\.ts$/, '');
   const place = await startPlace(bench, `e2e-${file}-${randomBytes(2).toString('hex')}`, servers);
   try {
-    await untilServed(place);
+    // An earlier release has fewer kinds, and Helm has waited for them.
+    if (bench?.kubernetes !== 'real' || bench.fromRelease === undefined) await untilServed(place);
   } catch (error) {
     await place.end();
     throw error;

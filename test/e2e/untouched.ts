@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { KubeObject } from '../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import type { Stage } from './stage.ts';
 
 interface PodStatus {
@@ -8,7 +8,10 @@ interface PodStatus {
 
 /** What must stay the same of a cluster that nobody touches: its pods and their processes, claims and services. */
 export async function fingerprint(stage: Stage, name: string): Promise<string[]> {
-  const objects = await stage.list('pods,services,persistentvolumeclaims', `etcd_cluster=${name}`);
+  const objects = await stage.list(
+    'pods,services,persistentvolumeclaims',
+    `${labels.cluster}=${name},${labels.engine}!=log`,
+  );
   return objects.map(describe).sort();
 }
 

@@ -102,8 +102,11 @@ export function watch({ kubeconfigPath, namespace, operator: { natsUrl } }: Stag
   };
 }
 
-const clusterOf = ({ kind, metadata }: KubeObject): string =>
-  clusterTypes.some((type) => type.kind === kind) ? metadata.name : (metadata.labels?.[labels.cluster] ?? '');
+function clusterOf({ kind, metadata }: KubeObject): string {
+  if (clusterTypes.some((type) => type.kind === kind)) return metadata.name;
+  // The pod that archives WAL or binlogs is no member.
+  return metadata.labels?.[labels.engine] === 'log' ? '' : (metadata.labels?.[labels.cluster] ?? '');
+}
 
 interface PodShape {
   spec?: { volumes?: { persistentVolumeClaim?: { claimName: string } }[] };

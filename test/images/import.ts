@@ -1,11 +1,7 @@
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { pipeline } from 'node:stream/promises';
+import { rm } from 'node:fs/promises';
 import { promisify } from 'node:util';
-import type { ImageConfig } from '../../libs/members/testing/image-recipe.ts';
+import { type Image, writeOciArchive } from '../../deploy/image/oci.ts';
 
 const run = promisify(execFile);
 
@@ -25,37 +21,20 @@ export async function hasImage(ctr: Ctr, reference: string, recipe: string): Pro
   return found.split('\n').includes(reference);
 }
 
-export interface Image {
-  reference: string;
-  root: string;
-  config: ImageConfig;
-  /** The digest of its recipe. Without one it is imported again by every run. */
-  recipe?: string;
-}
-
-/** Packs a root file system as `docker save` would, and imports it into each node in place of the image of that name. */
-export async function importImage(nodes: Ctr[], { reference, root, config, recipe }: Image): Promise<void> {
-  const work = await mkdtemp(`${root}.archive-`);
+/** Imports an image into each node, in place of the image of that name. Without the digest of a `recipe` every run imports it again. */
+export async function importImage(nodes: Ctr[], image: Image, recipe?: string): Promise<void> {
+  const { reference, root } = image;
+  const archive = `${root}.tar`;
   try {
-    const [layer, archive] = [join(work, 'layer.tar'), join(work, 'image.tar')];
-    await run('tar', ['--sort=name', '--mtime=@0', '--numeric-owner', '-C', root, '-cf', layer, '.']);
-    const hash = createHash('sha256');
-    await pipeline(createReadStream(layer), hash);
-    const rootfs = { type: 'layers', diff_ids: [`sha256:${hash.digest('hex')}`] };
-    const architecture = process.arch === 'x64' ? 'amd64' : process.arch;
-    // The name keeps two images with the same content apart, so that replacing one leaves the other.
-    const described = { architecture, os: 'linux', config: { ...config, Labels: { reference } }, rootfs };
-    await writeFile(join(work, 'config.json'), JSON.stringify(described));
-    const manifest = [{ Config: 'config.json', RepoTags: [reference], Layers: ['layer.tar'] }];
-    await writeFile(join(work, 'manifest.json'), JSON.stringify(manifest));
-    await run('tar', ['-C', work, '-cf', archive, 'manifest.json', 'config.json', 'layer.tar']);
+    // The label keeps two images with the same content apart, so that replacing one leaves the other.
+    await writeOciArchive(archive, { ...image, labels: { reference } });
     for (const ctr of nodes) {
       await remove(ctr, reference);
       await images(ctr, 'import', archive);
       if (recipe) await images(ctr, 'label', reference, `${recipeLabel}=${recipe}`);
     }
   } finally {
-    await rm(work, { recursive: true, force: true });
+    await rm(archive, { force: true });
   }
 }
 

@@ -3,30 +3,33 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { ImageRecipe } from '../../libs/members/testing/image-recipe.ts';
 import { createTurns } from '../../libs/service/turns.ts';
+import { checkoutOf, releases } from '../compat/releases.ts';
 import { runProgram } from '../program.ts';
 import { buildRoot, digestOf } from './build.ts';
+import { buildGoPrograms } from './go.ts';
 import { type Ctr, hasImage, importImage } from './import.ts';
-import { importQuorate } from './quorate.ts';
-import { recipes } from './recipes.ts';
+import { importQuorate, importRelease } from './quorate.ts';
+import { bundledImages, currentRecipes, recipes } from './recipes.ts';
 
-const usage = `node test/images/main.ts [--gate] CTR…
+const usage = `node test/images/main.ts [--only SET] CTR…
 
 Builds Quorate's image, and the stand-ins for the official images that a node lacks, and imports them. Needs root.
-  CTR     for each node, a shell command that runs ctr against its containerd
-  --gate  only the images of the smoke test`;
+  CTR         for each node, a shell command that runs ctr against its containerd
+  --only SET  gate: the images of the smoke test. current: those of today's versions.
+              The commit of a release: those of the gate, and that release's own`;
 
 interface Options {
   nodes: Ctr[];
-  isGate: boolean;
+  only: string | undefined;
 }
 
 function readOptions(): Options {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { gate: { type: 'boolean' } },
+    options: { only: { type: 'string' } },
   });
   if (positionals.length === 0) throw new Error('no node is named');
-  return { nodes: positionals, isGate: values.gate === true };
+  return { nodes: positionals, only: values.only };
 }
 
 async function provide(all: Ctr[], recipe: ImageRecipe, root: string): Promise<string> {
@@ -36,11 +39,22 @@ async function provide(all: Ctr[], recipe: ImageRecipe, root: string): Promise<s
   const nodes = all.filter((_, index) => !present[index]);
   if (nodes.length === 0) return 'cached';
   await buildRoot(recipe, root);
-  await importImage(nodes, { reference, root, config, recipe: digest });
+  await buildGoPrograms(recipe.go ?? {}, root);
+  await importImage(nodes, { reference, root, config }, digest);
   return 'built';
 }
 
-async function main({ nodes, isGate }: Options): Promise<boolean> {
+/** Of two recipes for one name the first counts: the chart's NATS may have the tag of a version that is tested. */
+function recipesOf(only: string | undefined): ImageRecipe[] {
+  const gate = recipes.filter(({ isInGate }) => isInGate);
+  const sets: Record<string, ImageRecipe[]> = { gate, current: [...currentRecipes, ...bundledImages('.')] };
+  const all = only === undefined ? recipes : (sets[only] ?? [...gate, ...bundledImages(checkoutOf(only))]);
+  return all.filter(
+    ({ reference }, index) => all.findIndex((each) => each.reference === reference) === index,
+  );
+}
+
+async function main({ nodes, only }: Options): Promise<boolean> {
   // Not /tmp, which may be in memory.
   const work = await mkdtemp('/var/tmp/quorate-images-');
   const limited = createTurns(3);
@@ -59,9 +73,12 @@ async function main({ nodes, isGate }: Options): Promise<boolean> {
         await rm(root, { recursive: true, force: true });
       }
     });
-  const wanted = recipes.filter(({ isInGate }) => isInGate || !isGate);
+  const wanted = recipesOf(only);
   const results = await Promise.all([
-    job('quorate', (root) => importQuorate(nodes, root, !isGate).then(() => 'built')),
+    job('quorate', (root) => importQuorate(nodes, root, only === undefined).then(() => 'built')),
+    ...releases
+      .filter((commit) => commit === only)
+      .map((commit) => job(commit, (root) => importRelease(nodes, root, commit))),
     ...wanted.map((recipe) => job(recipe.reference, (root) => provide(nodes, recipe, root))),
   ]);
   await rm(work, { recursive: true, force: true });

@@ -2,9 +2,10 @@ import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { ImageConfig } from '../../libs/members/testing/image-recipe.ts';
+import { configOf } from '../../deploy/image/oci.ts';
 import { version } from '../../libs/service/version.ts';
-import { type Ctr, importImage } from './import.ts';
+import { checkoutOf } from '../compat/releases.ts';
+import { type Ctr, hasImage, importImage } from './import.ts';
 
 const run = promisify(execFile);
 
@@ -25,17 +26,14 @@ export async function importQuorate(nodes: Ctr[], root: string, withNext: boolea
   await importImage(nodes, { reference: nextQuorateImage, root, config });
 }
 
-/** What the last stage of the Dockerfile sets. */
-function configOf(dockerfile: string): ImageConfig {
-  const lines = dockerfile.slice(dockerfile.lastIndexOf('\nFROM ')).split('\n');
-  const all = (instruction: string): string[] =>
-    lines
-      .filter((line) => line.startsWith(`${instruction} `))
-      .map((line) => line.slice(instruction.length + 1));
-  return {
-    User: all('USER').at(-1) ?? '',
-    Env: all('ENV').flatMap((line) => line.split(' ')),
-    WorkingDir: all('WORKDIR').at(-1) ?? '/',
-    Entrypoint: JSON.parse(all('ENTRYPOINT').at(-1) ?? '[]') as string[],
-  };
+/** The image of an earlier release, built by that release's own code. Its tag is the commit. */
+export async function importRelease(nodes: Ctr[], root: string, commit: string): Promise<string> {
+  const reference = `docker.io/library/quorate:${commit}`;
+  if ((await Promise.all(nodes.map((ctr) => hasImage(ctr, reference, commit)))).every(Boolean))
+    return 'cached';
+  const cwd = checkoutOf(commit);
+  await run(process.execPath, ['deploy/image/rootfs.ts', root], { cwd });
+  const config = configOf(await readFile(join(cwd, 'deploy/Dockerfile'), 'utf8'));
+  await importImage(nodes, { reference, root, config }, commit);
+  return 'built';
 }

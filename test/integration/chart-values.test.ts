@@ -99,6 +99,21 @@ describe('the values of the chart', () => {
     assert.deepEqual(fixed, [fixed[0], fixed[0], fixed[0]]);
   });
 
+  test("honours the first chart's values: replicas choose the size, and Redis may have a PVC", async () => {
+    const names = async (given: object, kind: string) =>
+      (await render(given)).flatMap((each) => (each.kind === kind ? each.metadata.name : []));
+    assert.ok((await names({ worker: { replicas: 3 } }, 'Deployment')).includes('quorate-worker'));
+    assert.ok(
+      !(await names({ size: 'small', worker: { replicas: 3 } }, 'Deployment')).includes('quorate-worker'),
+    );
+    const stored = {
+      redis: { persistence: { enabled: true } },
+      nats: { persistence: { existingClaim: 'mine' } },
+    };
+    assert.deepEqual(await names(stored, 'PersistentVolumeClaim'), ['quorate-redis']);
+    assert.match(JSON.stringify(await render(stored)), /"claimName":"mine"/);
+  });
+
   test('lets workers run commands in pods only where that is asked for', async () => {
     const mayRun = async (worker: object) =>
       (await render({ worker })).flatMap(({ kind, metadata, rules = [] }) =>
@@ -252,10 +267,7 @@ describe('the values of the chart', () => {
       '--set',
       'size=replicated,namespaces={there,elsewhere},nats.url=nats://x,redis.url=redis://x',
     );
-    assert.match(
-      told,
-      /<<EOF\n {2}apiVersion: .+\n {2}kind: EtcdCluster\n[^$]+\n {4}version: [\d.]+\n {2}EOF\n/,
-    );
+    assert.match(told, /<<EOF\n {2}apiVersion: .+\n {2}kind: EtcdCluster\n[^$]+\n {4}size: 3\n {2}EOF\n/);
     assert.match(told, /kubectl get etcd --namespace there/);
     assert.doesNotMatch(told, /bundled/);
   });
@@ -271,7 +283,7 @@ describe('the values of the chart', () => {
       ['wroker.replicas=3', /wroker/],
       ['nats.tls.existingsecret=x', /existingsecret/],
       ['size=huge', /size/],
-      ['worker.autoscaling.enabled=true', /set size=replicated, too/],
+      ['size=small,worker.autoscaling.enabled=true', /set size=replicated, too/],
       ['logLevel=loud', /logLevel/],
       ['kubeId=Not_An_Id', /kubeId/],
       ['worker.autoscaling.kind=magic', /kind/],

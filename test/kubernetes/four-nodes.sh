@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # Runs end-to-end tests on a Kubernetes of four nodes that it starts on this machine, and stops it again:
 #   four-nodes.sh FOLDER --gate                    the smoke test, with the chart's defaults
+#   four-nodes.sh FOLDER --current                 the same on today's versions of the databases
+#   four-nodes.sh FOLDER --from-release COMMIT     the upgrade from that release of Quorate
 #   four-nodes.sh FOLDER --chart-defaults NAME…    these test files, with the chart's defaults
 #   four-nodes.sh FOLDER [options of npm run e2e]  with `size: replicated`, and the audit of RBAC
 # FOLDER has the cluster's scripts: up.sh, down.sh, env.sh and node.sh. It needs root, and stops a cluster of FOLDER that is running.

@@ -33,12 +33,16 @@ P
 audit_flags="--audit-log-path=$work/audit.log --audit-log-maxsize=100000 --audit-policy-file=$work/audit.yaml"
 
 # The audit needs `size: replicated`, where each service has its own account.
-case ${1:-} in --gate | --chart-defaults) audit_flags='' ;; esac
+case ${1:-} in --gate | --chart-defaults | --current | --from-release) audit_flags='' ;; esac
 
 run_tests() {
   local images=() options=("$@") status=0
   [ -z "$audit_flags" ] || options+=(--next-image docker.io/library/quorate:next --audit-log "$work/audit.log")
-  if [ "${1:-}" = --gate ]; then images=(--gate) options=(--chart-defaults smoke); fi
+  case ${1:-} in
+  --gate) images=(--only gate) options=(--chart-defaults smoke) ;;
+  --current) images=(--only current) options=(--chart-defaults versions) ;;
+  --from-release) images=(--only "$2") options+=(release-upgrade) ;;
+  esac
   node test/images/main.ts "${images[@]}" "${nodes[@]}"
   took 'images'
   node test/e2e/main.ts "${options[@]}" || status=$?

@@ -1,8 +1,9 @@
 # Generated from deploy/chart/values.ts by "npm run generate".
 # `small`: one pod, in which one process is watcher, worker and observer, with the bundled NATS and
 # Redis beside it. `replicated`: pods of their own for each, as `watcher`, `worker` and `observer`
-# say. It can be changed at any time.
-size: small
+# say. `auto`: `small`, unless you set their `replicas`, `resources` or `autoscaling`, or the release
+# was installed before there were sizes. It can be changed at any time.
+size: auto
 
 # Quorate's image: the same for all services.
 image:
@@ -187,7 +188,7 @@ nats:
     # Image without its tag.
     repository: docker.io/library/nats
     # Tag.
-    tag: 2.11.16-alpine
+    tag: 2.14.5-alpine
     # When nodes fetch the image.
     pullPolicy: IfNotPresent
   # The claim of the bundled NATS, for the history that people ask about.
@@ -199,6 +200,9 @@ nats:
     size: 4Gi
     # Its storage class; empty: the cluster's default.
     storageClass: ""
+    # A PVC of yours, in place of one of the chart. Empty: the one that the first version of the chart
+    # has made, if Helm finds it.
+    existingClaim: ""
     # Whether the pod first makes the volume its own, as root with no capability but CHOWN, since
     # hostPath and NFS ignore `fsGroup`. Turn it off in a namespace for `restricted` pods.
     chown: true
@@ -241,9 +245,17 @@ redis:
     # Image without its tag.
     repository: docker.io/library/redis
     # Tag.
-    tag: 7.2.11-alpine
+    tag: 7.2.16-alpine
     # When nodes fetch the image.
     pullPolicy: IfNotPresent
+  # A PVC for the bundled Redis. Quorate needs none: it fills an empty Redis again.
+  persistence:
+    # Whether there is one. The volume must honour `fsGroup`.
+    enabled: false
+    # Its size.
+    size: 1Gi
+    # Its storage class; empty: the cluster's default.
+    storageClass: ""
   # What the container asks for, and the most it gets.
   resources:
     # What the scheduler reserves.

@@ -6,6 +6,7 @@ import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { password, paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
+import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
 
 export const mostMembers = 50;
@@ -37,7 +38,7 @@ const fields = z.object({
   version: z
     .string()
     .regex(/^(4\.1|([5-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, 'from 4.1.0 on')
-    .default('5.0.9')
+    .default(versions.cassandra.default)
     .describe('The version of Cassandra, e.g. "5.0.9": the tag of the image.'),
   image: z.string().min(1).default('docker.io/library/cassandra').describe('The image without its tag.'),
   members: z

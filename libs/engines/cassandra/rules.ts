@@ -2,6 +2,7 @@ import { memberHost } from '../../members/names.ts';
 import { passwordSecretName, withoutPassword } from '../../members/password.ts';
 import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
+import { versions } from '../versions.ts';
 import { agent } from './backup/agent.ts';
 import { begin, dataFolder, ports, tlsFolder } from './begin.ts';
 import { app, type CassandraSpec, cassandraResource, mostMembers } from './resource.ts';
@@ -18,6 +19,7 @@ export type Start =
 export const cassandraRules: Rules<CassandraSpec, CassandraSaid, Start> = {
   name: 'cassandra',
   resource: cassandraResource,
+  versions: () => versions.cassandra,
   firstNumber: 1,
   mostMembers,
   isLoaded: true,

@@ -8,6 +8,7 @@ import { passedOn, podSpec, variables } from '../../members/pod-spec.ts';
 import { keepAfterDelete, paused, preset } from '../../members/spec.ts';
 import { memberStatus } from '../../members/status.ts';
 import { tls } from '../../members/tls.ts';
+import { versions } from '../versions.ts';
 import { checkSettings, conflicts, isForcing } from './settings.ts';
 
 /**
@@ -91,8 +92,8 @@ const fields = z.object({
   version: z
     .string()
     .regex(/^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
-    .default('3.2.13')
-    .describe('The version of etcd, e.g. "3.4.23".'),
+    .default(versions.etcd.default)
+    .describe('The version of etcd, e.g. "3.6.14".'),
   preset,
   paused,
   backup: clusterBackup.optional(),
@@ -128,7 +129,7 @@ export const etcdSpec = fields.superRefine((spec, context) => {
 export type EtcdSpec = z.infer<typeof etcdSpec>;
 
 const conditionTypes =
-  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating, ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed, CertificateExpiring or CertificateMissing). Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
+  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating, ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed, CertificateExpiring or CertificateMissing). VersionSupported: False if the version is end of life. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
 
 const { readyMembers, currentVersion, targetVersion, serviceName, binding } = memberStatus.shape;
 

@@ -1,4 +1,5 @@
 import type { Rules, Template } from '../../members/rules.ts';
+import { versions } from '../versions.ts';
 import type { MemberFact } from './facts.ts';
 import { clientPort, nameFromPeerUrls, peerPort } from './names.ts';
 import { type EtcdSpec, etcdResource, mostMembers } from './resource.ts';
@@ -9,6 +10,7 @@ import { tie } from './tie.ts';
 export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   name: 'etcd',
   resource: etcdResource,
+  versions: () => versions.etcd,
   firstNumber: 1,
   mostMembers,
   // Users of the coreos etcd-operator select by these.
@@ -17,6 +19,7 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
     ...(member !== undefined && { etcd_node: member }),
   }),
   formerLabels: ({ name }) => ({ app: 'etcd', etcd_cluster: name }),
+  versionAnnotation: 'etcd.version',
   template,
   listed: ({ members }) =>
     members.ok ? members.value.map(({ peerUrls }) => nameFromPeerUrls(peerUrls)) : undefined,

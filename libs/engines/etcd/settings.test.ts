@@ -15,7 +15,7 @@ const refusalOf = (config: object, pod = {}, version = '3.4.23') =>
 test('members find their settings as variables, and compact after a day unless the spec says otherwise', () => {
   const variablesOf = (spec: EtcdSpec) => {
     const { containers } = podFor(spec, 1)['spec'] as { containers: { env: object[] }[] };
-    return containers[0]?.env.filter((each) => !/ETCDCTL|FIRST_START/.test(JSON.stringify(each)));
+    return containers[0]?.env.filter((each) => !/ETCDCTL|FIRST_START|POD_IP/.test(JSON.stringify(each)));
   };
   const name = 'ETCD_AUTO_COMPACTION_RETENTION';
   assert.deepEqual(variablesOf(specWith({})), [{ name, value: '24' }]);
@@ -88,4 +88,16 @@ test('what etcd would not start with is refused, and so is what Quorate sets its
   assert.deepEqual(refusalOf({ 'snapshot-count': 5 }, { etcdEnv }), [
     'config.snapshot-count is also among the variables of spec.pod: remove it there',
   ]);
+});
+
+test('a pod has its version and its IP where the CoreOS operator has them, and ETCDCTL_API only before 3.4', () => {
+  for (const [version, hasApi] of [
+    ['3.3.10', true],
+    ['3.6.14', false],
+  ] as const) {
+    const { metadata, spec } = podFor(specWith({ version }), 1);
+    assert.equal(metadata.annotations?.['etcd.version'], version);
+    assert.match(JSON.stringify(spec), /"POD_IP"/);
+    assert.equal(JSON.stringify(spec).includes('ETCDCTL_API'), hasApi);
+  }
 });

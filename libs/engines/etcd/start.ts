@@ -68,6 +68,8 @@ export function process(member: NewMember<EtcdSpec, Start>): MemberProcess {
         : []),
     ],
     variables: [
+      // For `$(POD_IP)` in the variables of the spec.
+      { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
       // etcdctl before 3.4 defaults to the v2 API. From 3.6 on it warns of this variable.
       ...(compareVersions(template.version, '3.4.0') < 0 ? [{ name: 'ETCDCTL_API', value: '3' }] : []),
       ...settingVariables(spec),

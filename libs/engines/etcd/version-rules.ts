@@ -1,16 +1,8 @@
 import type { Blocked } from '../../engine/contract.ts';
+import { seriesOf } from '../../members/support.ts';
 import { compareMinors, compareVersions, lowestVersion, minorOf, partsOf } from '../../members/versions.ts';
+import { versions } from '../versions.ts';
 import type { Member, Membership } from './view.ts';
-
-/**
- * From 3.6 on etcd takes its membership from another store than before, in which earlier releases of 3.5 leave promoted
- * learners without a vote and removed members in place (etcd blog, 2025: "How to Prevent a Common Failure when Upgrading
- * etcd v3.5 to v3.6", "Avoiding Zombie Cluster Members When Upgrading to etcd v3.6"). This release puts it right.
- */
-const preparesFor36 = '3.5.26';
-
-/** Earlier releases of 3.6 may fail in a rolling upgrade to 3.7 (etcd documentation, "Upgrade etcd from v3.6 to v3.7"). */
-const preparesFor37 = '3.6.11';
 
 /** In these, members may come to differ after a crash, and nobody notices (etcd blog, 2022, "Data inconsistency"). */
 const isUnsafe = (version: string): boolean =>
@@ -32,10 +24,9 @@ export function refusalOf(membership: Membership, wanted: string): Blocked | und
   if (isUnsafe(wanted)) return refusal.unsafe(wanted, oldest);
   if (compareMinors(wanted, reached) < 0) return refusal.back(wanted, reached);
   if (partsOf(wanted).minor > partsOf(oldest).minor + 1) return refusal.skip(wanted, oldest);
-  if (compareMinors(wanted, '3.6.0') >= 0 && compareVersions(oldest, preparesFor36) < 0)
-    return refusal.unprepared(wanted, oldest);
-  if (compareMinors(wanted, '3.7.0') >= 0 && compareVersions(oldest, preparesFor37) < 0)
-    return refusal.unpreparedFor37(wanted, oldest);
+  const least = seriesOf(versions.etcd, wanted)?.upgradesFrom;
+  if (least !== undefined && compareVersions(oldest, least) < 0)
+    return refusal.unprepared(wanted, oldest, least);
   return undefined;
 }
 
@@ -61,15 +52,10 @@ const refusal = {
     evidence: `all members run ${minorOf(present)} or later, and so the cluster itself, and ${wanted} would refuse to start in it`,
     action: `set spec.version to ${present}; for an older one restore a snapshot of then into a new cluster`,
   }),
-  unprepared: (wanted: string, present: string): Blocked => ({
-    rule: `etcd is upgraded to 3.6 from ${preparesFor36} or later, which puts the stored list of members right`,
-    evidence: `members run ${present}, and ${wanted} might take removed members for present ones, or voters for learners`,
-    action: `set spec.version to ${preparesFor36} first, or a later 3.5, and go on when that is reached`,
-  }),
-  unpreparedFor37: (wanted: string, present: string): Blocked => ({
-    rule: `etcd is upgraded to 3.7 from ${preparesFor37} or later`,
+  unprepared: (wanted: string, present: string, least: string): Blocked => ({
+    rule: `etcd is upgraded to ${minorOf(wanted)} from ${least} or later`,
     evidence: `members run ${present}, and etcd does not support a rolling upgrade from that to ${wanted}`,
-    action: `set spec.version to ${preparesFor37} first, or a later 3.6, and go on when that is reached`,
+    action: `set spec.version to ${least} first, or a later ${minorOf(least)}, and go on when that is reached`,
   }),
   unsafe: (wanted: string, present: string): Blocked => ({
     rule: 'no etcd is brought to a version that is known to lose data',

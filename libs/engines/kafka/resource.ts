@@ -6,6 +6,7 @@ import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { password, paused, preset, quantity, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
+import { versions } from '../versions.ts';
 import { checkSettings, checkTlsSettings } from './settings.ts';
 import { checkTopics, topics } from './topics.ts';
 import { app, checkUsers, users } from './users.ts';
@@ -43,7 +44,7 @@ const fields = z.object({
   version: z
     .string()
     .regex(/^(3\.9|([4-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, 'from 3.9.0 on')
-    .default('4.4.0')
+    .default(versions.kafka.default)
     .describe('The version of Kafka, e.g. "4.4.0": the tag of the image.'),
   featuresAfter: duration
     .default('1d')

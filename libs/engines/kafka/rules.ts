@@ -5,6 +5,7 @@ import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../me
 import { majorityOf } from '../../members/serving.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { withoutVoters } from '../../members/told-voters.ts';
+import { versions } from '../versions.ts';
 import { beginWith, dataFolder, externalPort, ports, tlsFolder, tlsPorts } from './begin.ts';
 import { groups, type KafkaSpec, kafkaResource, mostMembers } from './resource.ts';
 import type { KafkaSaid } from './said.ts';
@@ -22,6 +23,7 @@ export type Start = number[];
 export const kafkaRules: Rules<KafkaSpec, KafkaSaid, Start> = {
   name: 'kafka',
   resource: kafkaResource,
+  versions: () => versions.kafka,
   firstNumber: 1,
   mostMembers,
   isLoaded: true,

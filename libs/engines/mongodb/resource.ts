@@ -5,6 +5,7 @@ import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
+import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
 
 /** The MongoDB resource: a replica set. */
@@ -20,7 +21,7 @@ const fields = z.object({
     .string()
     // Before 4.4.2 there is no command "hello".
     .regex(/^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$/)
-    .default('8.0.23')
+    .default(versions.mongodb.default)
     .describe('The version of MongoDB, e.g. "8.0.23": the tag of the image. The oldest is 4.4.2.'),
   featureCompatibilityVersion: z
     .string()

@@ -3,6 +3,7 @@ import { passwordSecretName } from '../../members/password.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { majorityOf } from '../../members/serving.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
+import { versions } from '../versions.ts';
 import { begin, dataFolder, restore, tlsFolder } from './begin.ts';
 import { clientPort, setName } from './ports.ts';
 import { type MongodbSpec, mongodbResource, mostMembers } from './resource.ts';
@@ -15,6 +16,7 @@ import { canTurn, modeIn } from './tls.ts';
 export const mongodbRules: Rules<MongodbSpec, MongodbSaid> = {
   name: 'mongodb',
   resource: mongodbResource,
+  versions: () => versions.mongodb,
   firstNumber: 1,
   mostMembers,
   template,

@@ -2,7 +2,9 @@ import type { Behind } from '../../engine/behind.ts';
 import type { Answer } from '../../engine/contract.ts';
 import type { AccessFact } from '../../members/access.ts';
 import type { Facts } from '../../members/facts/facts.ts';
+import { seriesOf } from '../../members/support.ts';
 import { minorOf, partsOf } from '../../members/versions.ts';
+import { versions } from '../versions.ts';
 
 /** What a member of MongoDB says, as a fact. What changes while nothing happens is left out. Pure. */
 
@@ -55,13 +57,13 @@ export const isNewer = (one: SetFact, other: SetFact): boolean =>
     : one.version > other.version;
 
 /**
- * Whether a version can run with data that has the features of another one: its own, or those since the first release before
- * that of its major version, e.g. 8.0 with those of 7.0, and 8.2 with those of 8.0.
+ * Whether a version can run with data that has the features of another one: its own, or those that it upgrades from. A release that is
+ * not listed takes those of the last x.0 before it.
  */
 export function canRun(version: string, features: string): boolean {
   const { major, minor } = partsOf(version);
-  const oldest =
-    major === 4 ? [4, minor - 2] : minor > 0 ? [major, 0] : major === 5 ? [4, 4] : [major - 1, 0];
+  const from = seriesOf(versions.mongodb, version)?.upgradesFrom ?? `${minor > 0 ? major : major - 1}.0`;
+  const oldest = from.split('.').map(Number);
   const has = partsOf(features);
   return isAtLeast(has, oldest) && !isAtLeast(has, [major, minor + 1]);
 }

@@ -6,6 +6,7 @@ import { passedOn, podSpec } from '../../members/pod-spec.ts';
 import { keepAfterDelete, paused, preset } from '../../members/spec.ts';
 import { memberColumns, memberStatus } from '../../members/status.ts';
 import { partsOf } from '../../members/versions.ts';
+import { versions } from '../versions.ts';
 
 /**
  * The Cluster resource: the API of Oracle's archived operator for MySQL (`mysql.oracle.com/v1alpha1`), so that its users can
@@ -46,7 +47,7 @@ const fields = z.looseObject({
       (version) => partsOf(version).major * 100 + partsOf(version).minor >= 804,
       'must be 8.4.0 or newer',
     )
-    .default('8.4.2')
+    .default(versions.mysql.default)
     .describe('The version of MySQL, e.g. "8.4.2": the tag of the image.'),
   repository: z.string().min(1).default('docker.io/library/mysql').describe('The image without its tag.'),
   imagePullSecret: z.array(passedOn).optional().describe('Secrets with which the image is pulled.'),

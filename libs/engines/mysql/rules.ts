@@ -2,6 +2,7 @@ import { memberHost } from '../../members/names.ts';
 import { passwordSecretName } from '../../members/password.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { majorityOf } from '../../members/serving.ts';
+import { versions } from '../versions.ts';
 import { begin, clientFile, clientPort, dataFolder, restore, tlsFolder } from './begin.ts';
 import { type MysqlSpec, mostMembers, mysqlResource } from './resource.ts';
 import { hasMajority, isServing, type MysqlSaid } from './said.ts';
@@ -15,6 +16,7 @@ export const roles = { primary: 'primary', replica: 'replica' };
 export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
   name: 'mysql',
   resource: mysqlResource,
+  versions: () => versions.mysql,
   firstNumber: 1,
   mostMembers,
   formerLabels: ({ name }) => ({ 'v1alpha1.mysql.oracle.com/cluster': name }),

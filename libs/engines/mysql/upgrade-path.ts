@@ -1,20 +1,20 @@
 import type { Blocked } from '../../engine/blocked.ts';
 import { isBeforeChange, type PodFact } from '../../members/facts/facts.ts';
-import { compareMinors, compareVersions, lowestVersion, minorOf } from '../../members/versions.ts';
+import type { Series } from '../../members/support.ts';
+import { compareMinors, compareVersions, lowestVersion } from '../../members/versions.ts';
 import type { World } from '../../members/world.ts';
+import { versions } from '../versions.ts';
 import { neededVersion } from './begin.ts';
 import { namesOf } from './group.ts';
 
 /** Which version the members can run on their data. Pure. */
 
 /** An upgrade never skips an LTS series (MySQL Reference Manual, "Upgrade Paths"). */
-const ltsSeries = ['8.4.0', '9.7.0'];
+const ltsSeries = versions.mysql.series.flatMap((series: Series) => (series.isLts ? series.name : []));
 
 /** The LTS series that lies between two versions, e.g. "9.7". */
-export function skippedLts(from: string, to: string): string | undefined {
-  const lts = ltsSeries.find((series) => compareMinors(from, series) < 0 && compareMinors(series, to) < 0);
-  return lts && minorOf(lts);
-}
+export const skippedLts = (from: string, to: string): string | undefined =>
+  ltsSeries.find((series) => compareMinors(from, series) < 0 && compareMinors(series, to) < 0);
 
 const saidVersion = RegExp(`${neededVersion}([0-9.]+)`);
 

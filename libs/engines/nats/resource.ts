@@ -3,13 +3,14 @@ import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { paused, preset, storage } from '../../members/spec.ts';
+import { versions } from '../versions.ts';
 
 export const natsSpec = z.object({
   version: z
     .string()
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+$/)
-    .default('2.9.10')
-    .describe('The version of NATS, e.g. "2.9.10".'),
+    .default(versions.nats.default)
+    .describe('The version of NATS, e.g. "2.14.5".'),
   image: z
     .string()
     .min(1)

@@ -3,6 +3,7 @@ import { memberHost } from '../../members/names.ts';
 import type { Rules } from '../../members/rules.ts';
 import { majorityOf } from '../../members/serving.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
+import { versions } from '../versions.ts';
 import { type NatsSpec, natsResource } from './resource.ts';
 import { tie } from './tie.ts';
 
@@ -49,6 +50,7 @@ const hasJetStream = { httpGet: { path: '/healthz?js-enabled-only=true', port: p
 export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
   name: 'nats',
   resource: natsResource,
+  versions: () => versions.nats,
   firstNumber: 1,
   mostMembers: 5,
   isLoaded: true,

@@ -6,6 +6,7 @@ import { podSpec } from '../../members/pod-spec.ts';
 import { password, paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { partsOf } from '../../members/versions.ts';
+import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
 
 /** The Postgres resource: one server that takes writes, and replicas of it. */
@@ -22,7 +23,7 @@ const fields = z.object({
   version: z
     .string()
     .regex(/^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
-    .default('17.12')
+    .default(versions.postgres.default)
     .describe('The version of PostgreSQL, e.g. "17.12": the tag of the image.'),
   image: z.string().min(1).default(officialImage).describe('The image without its tag.'),
   members: z

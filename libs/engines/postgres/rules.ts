@@ -2,6 +2,7 @@ import { roleServiceName } from '../../members/names.ts';
 import { passwordSecretName } from '../../members/password.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
+import { versions } from '../versions.ts';
 import {
   anewFile,
   asPostgres,
@@ -37,6 +38,7 @@ const isMember = (said: PostgresSaid): said is Extract<PostgresSaid, { ok: true 
 export const postgresRules: Rules<PostgresSpec, PostgresSaid, Start> = {
   name: 'postgres',
   resource: postgresResource,
+  versions: () => versions.postgres,
   firstNumber: 1,
   mostMembers,
   template,

@@ -68,7 +68,7 @@ const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
   hasSurprises: true,
   spec: fc
     .record({ shards: fc.integer({ min: 3, max: 4 }), replicas: fc.integer({ min: 0, max: 2 }) })
-    .map((given) => redisSpec.parse(given)),
+    .map((given) => redisSpec.parse({ version: versions[0], ...given })),
   edits: {
     shardsChanged: (spec, pick) => ({ ...spec, shards: 3 + (pick % 3) }),
     replicasChanged: (spec, pick) => ({ ...spec, replicas: pick % 3 }),

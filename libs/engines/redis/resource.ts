@@ -5,6 +5,7 @@ import { podSpec } from '../../members/pod-spec.ts';
 import { password, paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { partsOf } from '../../members/versions.ts';
+import { versions } from '../versions.ts';
 import { checkForPrimary, checkForTls, checkSettings } from './settings.ts';
 
 /** The Redis resource: a Redis Cluster, whose keys are spread over shards with replicas; or one primary with its replicas. */
@@ -24,8 +25,8 @@ const fields = z.object({
   version: z
     .string()
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
-    .default('7.0.15')
-    .describe('The version of Redis, e.g. "7.0.15": the tag of the image.'),
+    .default(versions.redis.default)
+    .describe('The version of Redis, e.g. "8.2.9": the tag of the image.'),
   image: z.string().min(1).default(officialImage).describe('The image without its tag.'),
   shards: z
     .number()

@@ -3,6 +3,7 @@ import { passwordLine, passwordSecretName } from '../../members/password.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls.ts';
+import { versions } from '../versions.ts';
 import { busPort, clientPort, tlsPort } from './ports.ts';
 import { primaryRole } from './primary/plan-steps.ts';
 import { missedAfterSeconds, nobody } from './primary/said.ts';
@@ -15,6 +16,7 @@ import { configText, settingsOf, startOnly } from './settings.ts';
 export const redisRules: Rules<RedisSpec, RedisSaid, undefined> = {
   name: 'redis',
   resource: redisResource,
+  versions: ({ image }) => (/valkey/.test(image) ? versions.valkey : versions.redis),
   firstNumber: 1,
   mostMembers,
   template,
@@ -121,7 +123,7 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
  * Redis reads the backup before it begins with it. Of what a newer version wrote, or of several databases in a Redis Cluster, it
  * would only crash, again and again.
  */
-const checkBackup = (isInGroup: boolean): string => `for file in /data/backup/*.rdb; do
+export const checkBackup = (isInGroup: boolean): string => `for file in /data/backup/*.rdb; do
   [ -e "$file" ] || continue
   # It would not look for the data in appendonlydir, and start empty.
   case $(redis-server --version) in *' v='[1-6].*)

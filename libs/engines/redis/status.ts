@@ -1,8 +1,9 @@
 import type { ClusterStatus } from '../../engine/contract.ts';
+import { isBeforeChange } from '../../members/facts/facts.ts';
 import { statusFor } from '../../members/status.ts';
 import { isSameVersion, lowestVersion } from '../../members/versions.ts';
 import type { Decided } from '../../members/world.ts';
-import { type World, wantedNodes } from './ring.ts';
+import { type Node, type World, wantedNodes } from './ring.ts';
 
 /**
  * The status of a Redis Cluster, or of one primary with its replicas. It serves when every node that answers finds all slots served. A node is ready when it does,
@@ -14,7 +15,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     .filter(({ said, of }) => said?.isWhole && (of === null || said.isLinked))
     .map(({ name }) => name);
   const names = [...new Set([...pods.map(({ name }) => name), ...ring.nodes.map(({ name }) => name)])].sort();
-  const versions = ring.nodes.flatMap(({ said }) => said?.version || []);
+  const versions = ring.nodes.flatMap(versionOf);
   const lowest = lowestVersion(versions) ?? template.version;
   return statusFor(world, reason, decided, {
     // Those that do not answer us may well serve: the others would know if not.
@@ -29,6 +30,10 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     advice: 'They are changed one after another.',
   });
 }
+
+/** The tag of a node that answers. An image may hold another version than its tag says, and no upgrade could change that. */
+const versionOf = ({ said, pod }: Node): string[] =>
+  said?.version ? [pod?.version && !isBeforeChange(pod) ? pod.version : said.version] : [];
 
 function sentenceFor(shards: number, { blocked }: Decided): string {
   if (shards === 1) return 'the primary takes writes';

@@ -4,6 +4,7 @@ import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
 import { paused, preset, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
+import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
 
 /** More votes only make writes slower. */
@@ -13,7 +14,7 @@ export const zookeeperSpec = z.object({
   version: z
     .string()
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
-    .default('3.9.6')
+    .default(versions.zookeeper.default)
     .describe('The version of ZooKeeper, e.g. "3.9.6": the tag of the image.'),
   image: z.string().min(1).default('docker.io/library/zookeeper').describe('The image without its tag.'),
   members: z

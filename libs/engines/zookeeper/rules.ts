@@ -4,6 +4,7 @@ import type { MemberProcess, NewMember, Rules, Template } from '../../members/ru
 import { majorityOf } from '../../members/serving.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { withoutVoters } from '../../members/told-voters.ts';
+import { versions } from '../versions.ts';
 import { beginWith, dataFolder, ports, tlsFolder } from './begin.ts';
 import { idOf, voterLine } from './ids.ts';
 import { mostMembers, type ZookeeperSpec, zookeeperResource } from './resource.ts';
@@ -19,6 +20,7 @@ export type Start = number[];
 export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperSaid, Start> = {
   name: 'zookeeper',
   resource: zookeeperResource,
+  versions: () => versions.zookeeper,
   firstNumber: 1,
   mostMembers,
   template,

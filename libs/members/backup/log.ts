@@ -1,3 +1,4 @@
+import { refuseNewer } from '../../compat/format.ts';
 import { QuorateError } from '../../errors/catalogue.ts';
 import type { Manifest } from './manifest.ts';
 import { timeInName, timeName } from './time-name.ts';
@@ -28,10 +29,14 @@ export const pieceName = ({ stretch, number, untilMs, file, offset, sizeBytes, s
 
 const pattern = /^(.+)\/(\d{9})_\d{8}T\d{6}_([^/]+)_(\d+)_(\d+)_([0-9a-f]{64})$/;
 
-/** Those that have such a name, in their order. Where two pods have kept the same for a moment, both count. */
+/** A later format is archived in a folder `format-N`. The names above are format 1. */
+const laterFormat = /(?:^|\/)format-(\d+)\//;
+
+/** Those that have such a name, in their order. Where two pods have kept the same for a moment, both count. Throws FORMAT_NEWER. */
 export const piecesIn = (names: readonly string[]): LogPiece[] =>
   names
     .flatMap((name): LogPiece[] => {
+      refuseNewer(name, laterFormat.exec(name)?.[1], 1);
       const [, stretch = '', number, file = '', offset, sizeBytes, sha256 = ''] = pattern.exec(name) ?? [];
       if (number === undefined) return [];
       const counted = { number: Number(number), offset: Number(offset), sizeBytes: Number(sizeBytes) };

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { inForce } from '../../engine/approval.ts';
 import { type Answer, type Engine, labelsOf, type ObserveContext } from '../../engine/contract.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import {
@@ -142,16 +143,18 @@ export const ownImage = (): string => process.env['QUORATE_IMAGE'] ?? `quorate:$
 
 /** `null` where there is none, or no more. */
 export async function clusterFact(
-  { name: engine, resource, copying }: Engine,
+  database: Engine,
   { cluster: { name }, member }: Pick<BackupSpec, 'cluster' | 'member'>,
   { key: { namespace }, kube, signal }: ObserveContext,
 ): Promise<ClusterFact | null> {
+  const { name: engine, resource, copying } = database;
   const key = { engine, namespace, name };
-  const [cluster, { items }] = await Promise.all([
+  const [found, { items }] = await Promise.all([
     kube.get(resourceTypeOf(resource), namespace, name, signal),
     kube.list(resourceTypes.pod, { namespace, labels: labelsOf(key), signal }),
   ]);
-  if (!cluster || cluster.metadata.deletionTimestamp !== undefined) return null;
+  if (!found || found.metadata.deletionTimestamp !== undefined) return null;
+  const cluster = inForce(database, found);
   const { backup, paused } = (cluster['spec'] ?? {}) as { backup?: unknown; paused?: boolean };
   const isAsked = (pod: KubeObject) =>
     member === undefined ? isReady(pod) : pod.metadata.name === member && statusOf(pod).phase === 'Running';

@@ -1,4 +1,5 @@
 import type { Answer } from '../../engine/contract.ts';
+import type { OwnerReference } from '../../kube/object.ts';
 import type { UsersFact } from '../access.ts';
 import type { LoaderFact, LogFact } from '../backup/facts.ts';
 import type { Outcome } from '../backup/last.ts';
@@ -196,6 +197,8 @@ export interface ClaimFact extends OwnedFact {
    * Kubernetes deletes with the resource, as all were once.
    */
   afterDelete?: { keep: string; notes: NotesFact };
+  /** Only while the cluster is among its owner references: the other ones. */
+  otherOwners?: OwnerReference[];
   /** Until when it stays although no member needs it; `null`: until a person decides. */
   keepUntilMs?: number | null;
   /** When another cluster of the same name found its data there. */

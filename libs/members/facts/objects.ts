@@ -1,3 +1,4 @@
+import { otherOwnersOf } from '../../compat/objects.ts';
 import { acceptLossAnnotation } from '../../engine/blocked.ts';
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
 import { lastAnnotations, parseOutcome } from '../backup/last.ts';
@@ -74,6 +75,7 @@ export function claimFact(rules: Rules, claim: KubeObject): ClaimFact {
   const spec = claim['spec'] as ClaimSpec | undefined;
   const status = claim['status'] as { phase?: string } | undefined;
   const [afterDelete, keepUntilMs] = [afterDeleteOf(rules, claim), keepUntilOf(claim)];
+  const otherOwners = otherOwnersOf(claim);
   return {
     ...ownedFact(rules, claim),
     resourceVersion,
@@ -84,6 +86,7 @@ export function claimFact(rules: Rules, claim: KubeObject): ClaimFact {
     madeFor: annotations?.[madeForAnnotation] ?? null,
     ...(annotations?.[foundAnnotation] !== undefined && { found: annotations[foundAnnotation] }),
     ...(afterDelete && { afterDelete }),
+    ...(otherOwners && { otherOwners }),
     ...(keepUntilMs !== undefined && { keepUntilMs }),
   };
 }

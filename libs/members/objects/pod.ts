@@ -12,6 +12,14 @@ import { groupMark, metadata, selector } from './owned.ts';
 /** On a pod: the version it was made for, or was last changed to. */
 export const versionAnnotation = 'quorate.io/version';
 
+export const versionAnnotations = (
+  { versionAnnotation: alias }: Rules,
+  version: string,
+): Record<string, string> => ({
+  [versionAnnotation]: version,
+  ...(alias !== undefined && { [alias]: version }),
+});
+
 /**
  * On a pod: the image it was made with, or was last changed to, as it was asked for. Admission may put another in its
  * place, e.g. that of a mirror, and does so again with every change.
@@ -118,7 +126,7 @@ export function memberPod<Spec, Start>(
       annotations: {
         ...pod.annotations,
         ...groupMark(template.group),
-        [versionAnnotation]: version,
+        ...versionAnnotations(rules, version),
         [imageAnnotation]: image,
         ...(config && { [configAnnotation]: config.text }),
         ...(firstStart !== undefined && { [firstStartAnnotation]: firstStart }),

@@ -1,5 +1,5 @@
 import type { ActContext, StepOutcome } from '../../engine/contract.ts';
-import { labels, ownerAnnotation } from '../../kube/object.ts';
+import { labels, type OwnerReference, ownerAnnotation } from '../../kube/object.ts';
 import { patchSeen } from './objects.ts';
 
 /** The very claim that was seen, if nothing of it has changed since. */
@@ -11,6 +11,8 @@ export interface TakeClaim {
   annotations: Record<string, string | null>;
   /** By which it is found. Somebody may have taken them off. */
   labels: Record<string, string>;
+  /** Without the cluster, or Kubernetes would delete the PVC with it. */
+  ownerReferences?: OwnerReference[];
 }
 
 /** Makes it a claim of this cluster, which outlives it. */

@@ -1,7 +1,12 @@
 import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
 import { isError } from '../../errors/catalogue.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
-import { changedFromAnnotation, imageAnnotation, versionAnnotation } from '../objects/pod.ts';
+import {
+  changedFromAnnotation,
+  imageAnnotation,
+  versionAnnotation,
+  versionAnnotations,
+} from '../objects/pod.ts';
 import type { Rules } from '../rules.ts';
 
 export interface SetImage {
@@ -43,7 +48,7 @@ export function setImage(rules: Rules): StepAction {
     );
     const running = pod.status?.containerStatuses?.find(isMember)?.containerID;
     const annotations = {
-      [versionAnnotation]: version,
+      ...versionAnnotations(rules, version),
       [imageAnnotation]: image,
       [changedFromAnnotation]: running ?? null,
     };

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { besideNotes } from '../../compat/objects.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
 import { isError } from '../../errors/catalogue.ts';
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
@@ -16,8 +17,11 @@ export interface RecordNotes<Notes = unknown> {
   claims?: TakeClaim[];
 }
 
-/** Writes of its status are no change: each pass may lead to one, while the next pass is at work. */
-const withoutStatus = ({ status: _status, metadata, ...rest }: KubeObject) => {
+/**
+ * Writes of its status are no change: each pass may lead to one, while the next pass is at work. `metadata.generation` stands for the spec,
+ * since a pass may work with the accepted one.
+ */
+const withoutStatus = ({ status: _status, spec: _spec, metadata, ...rest }: KubeObject) => {
   const { resourceVersion: _version, managedFields: _fields, ...kept } = metadata;
   return { ...rest, metadata: kept };
 };
@@ -32,7 +36,8 @@ export function recordNotes(resource: ResourceDefinition): StepAction {
     const { key, kube, signal } = context;
     const { namespace, name } = key;
     const { uid, resourceVersion, notes, claims = [] } = args;
-    const annotations = { [notesAnnotation]: JSON.stringify(notes) };
+    const text = JSON.stringify(notes);
+    const annotations = { [notesAnnotation]: text, ...besideNotes(context.resource, text) };
     const own = { uid, annotations: { ...args.annotations, ...annotations } };
     for (let version = resourceVersion; ; ) {
       try {

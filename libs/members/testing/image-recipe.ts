@@ -17,6 +17,8 @@ export interface ImageRecipe {
   copy?: Record<string, string>;
   /** Path in the image → a C file that is compiled to a shared library there. */
   libraries?: Record<string, string>;
+  /** Path in the image → `package@version` of a Go program that is compiled there. */
+  go?: Record<string, string>;
   /** The account that the official image creates, with a group of the same name and id. */
   account?: { name: string; id: number; home: string };
   /** Shell commands that run as root inside the image, while it still has Debian's tools. */

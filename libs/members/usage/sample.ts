@@ -44,6 +44,8 @@ export type Lack = z.infer<typeof lack>;
 
 /** What all clusters of a kube held at one moment. Amounts are lists, so that ten thousand clusters fit into one message. */
 export const usageSample = z.object({
+  /** Absent in format 1. */
+  format: z.literal(1).optional(),
   atMs: z.number(),
   /** When the next one is due, after this. */
   everyMs: z.number(),

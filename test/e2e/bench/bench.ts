@@ -18,6 +18,8 @@ export interface RealBench {
   image: string;
   /** Another version's image of Quorate, to upgrade to. */
   nextImage: string | undefined;
+  /** The commit of the earlier release that is installed in place of this version. */
+  fromRelease?: string | undefined;
 }
 
 const benchVariable = 'QUORATE_E2E_BENCH';

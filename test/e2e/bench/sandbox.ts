@@ -10,10 +10,11 @@ import { servers as mysql } from '../../../libs/engines/mysql/servers.ts';
 import { servers as nats } from '../../../libs/engines/nats/servers.ts';
 import { servers as postgres } from '../../../libs/engines/postgres/servers.ts';
 import { servers as redis } from '../../../libs/engines/redis/servers.ts';
+import { versions } from '../../../libs/engines/versions.ts';
 import { servers as zookeeper } from '../../../libs/engines/zookeeper/servers.ts';
 import { type Stack, startStack } from '../../../services/cli/processes/stack.ts';
 import { findPrograms } from '../../../services/cli/toolchain/find.ts';
-import { everyImage } from '../../../services/cli/toolchain/images.ts';
+import { everyImage, type Images } from '../../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../../services/cli/toolchain/programs.ts';
 import type { SandboxBench } from './bench.ts';
 
@@ -39,7 +40,7 @@ export async function startSandbox(servers: Servers[] = allServers): Promise<San
       programs: paths,
       // With ports for metrics, which are searched for secrets.
       environment: { ...environment, QUORATE_HTTP_PORT: '0' },
-      images: await everyImage(servers),
+      images: withDefaults(await everyImage(servers)),
     });
     return {
       bench: benchOf(stack),
@@ -52,6 +53,15 @@ export async function startSandbox(servers: Servers[] = allServers): Promise<San
     await removeDir();
     throw error;
   }
+}
+
+/** Where no package has the default version of a database, its tag holds the newest that there is. */
+function withDefaults(images: Images): Images {
+  const aliases = (['etcd', 'redis', 'nats'] as const).flatMap((name) => {
+    const newest = Object.entries(images).findLast(([reference]) => reference.startsWith(`${name}:`));
+    return newest ? [[`${name}:${versions[name].default}`, newest[1]]] : [];
+  });
+  return { ...Object.fromEntries(aliases), ...images };
 }
 
 /** How to reach a Quorate of this machine from anywhere on it. */

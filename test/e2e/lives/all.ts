@@ -1,3 +1,4 @@
+import { mergePatch } from '../../../libs/kube/merge-patch.ts';
 import { appLife } from './app.ts';
 import { cassandraLife } from './cassandra.ts';
 import { etcdLife } from './etcd.ts';
@@ -33,3 +34,9 @@ export function chosenLives(named = process.env['LIFE']?.split(',')): [string, L
   if (unknown.length > 0) throw new Error(`LIFE names no engine: ${unknown.join(', ')}`);
   return lives.filter(([, { engine }]) => named?.includes(engine) ?? true);
 }
+
+/** The same life on the version whose image the gate has. */
+export const inGate = (life: Life): Life => ({
+  ...life,
+  spec: mergePatch(life.spec, life.inGate ?? life.upgrade.spec) as object,
+});

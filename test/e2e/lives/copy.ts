@@ -6,7 +6,7 @@ import { isReady } from '../watched.ts';
 import { addressesOf, type Living, uidsOf } from './living.ts';
 
 /** Of the Backup and its Restore, the restored cluster, and the PVC that holds the backup. */
-const namesFor = (name: string) => ({
+export const backupNames = (name: string) => ({
   backup: `${name}-kept`,
   again: `${name}-again`,
   claim: `${name}-backups`,
@@ -19,23 +19,52 @@ interface Copy {
   verify(): Promise<void>;
 }
 
-/** Backs the cluster up while clients write, and restores that into a new cluster. */
-export async function restoreCopy({ life, seen, name, writers, until }: Living): Promise<Copy> {
-  const { copy, port } = life;
-  const { apply } = seen.stage;
-  const { backup, again, claim } = namesFor(name);
-  const complete = async (kind: string, spec: object) => {
-    await apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: backup }, spec });
-    await untilComplete({ seen, until }, kind, backup);
-  };
-  await apply({
-    ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: claim } },
+/** A backup that is complete. */
+export interface Taken {
+  /** Restores it into a new cluster. */
+  restore(): Promise<Copy>;
+}
+
+export const createBackupClaim = ({ seen, name }: Living): Promise<string> =>
+  seen.stage.apply({
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: backupNames(name).claim },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   });
+
+/** Backs the cluster up while clients write. With `isContinuous`, its spec has done that, and it is restored to this moment (PITR). */
+export async function backUp(living: Living, isContinuous = false): Promise<Taken> {
+  const { life, seen, name, writers, until } = living;
+  const { backup, again, claim } = backupNames(name);
+  const complete = async (kind: string, spec: object) => {
+    await seen.stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name: backup }, spec });
+    await untilComplete({ seen, until }, kind, backup);
+  };
+  const isArchived = () => conditionOf(living.resource(), 'BackedUpContinuously')?.reason === 'Complete';
+  if (isContinuous) await until('it has a backup, and archives since', isArchived).then(living.servesAll);
+  else await createBackupClaim(living);
   const promised = [...writers].map(([member, writer]) => ({ member, verify: writer.remember() }));
   const cluster = { kind: engineOf(life.engine)?.resource.kind, name };
-  await complete('Backup', { cluster, to: { claim: { name: claim } } });
-  await complete('Restore', { backup, cluster: { name: again, spec: copy.spec } });
+  // The binlog has whole seconds.
+  const source = isContinuous ? { of: cluster, at: new Date(Date.now() + 2000).toISOString() } : { backup };
+  if (!isContinuous) await complete('Backup', { cluster, to: { claim: { name: claim } } });
+  return {
+    async restore() {
+      await complete('Restore', { ...source, cluster: { name: again, spec: life.copy.spec } });
+      return copyOf(living, promised);
+    },
+  };
+}
+
+/** Backs the cluster up while clients write, and restores that into a new cluster. */
+export const restoreCopy = async (living: Living): Promise<Copy> => (await backUp(living)).restore();
+
+function copyOf(
+  { life: { copy, port }, seen, name, until }: Living,
+  promised: { member: string; verify(endpoints: string[]): Promise<unknown> }[],
+): Copy {
+  const { again } = backupNames(name);
   const pods = () => seen.watched.pods(again);
   // While slots move between shards, a client that lists the keys of all of them may miss one.
   const isHealthy = () => seen.watched.decisions(again).at(-1)?.plan?.reason === 'Healthy';
@@ -55,7 +84,7 @@ export async function restoreCopy({ life, seen, name, writers, until }: Living):
 /** Restores a backup into a new cluster, and over a running one. */
 export async function becomesAnother(living: Living): Promise<void> {
   const { name: again, verify } = await restoreCopy(living);
-  const { backup } = namesFor(living.name);
+  const { backup } = backupNames(living.name);
   await verify();
   if (living.life.isEachAlone) await isNotReplaced(living, { backup, again });
   else {
@@ -81,7 +110,7 @@ async function untilComplete(
 
 /** A drill reads what it has restored, and tells how much there is. */
 export async function isDrilled({ seen: { stage, watched }, name, until }: Living): Promise<void> {
-  const { backup, claim } = namesFor(name);
+  const { backup, claim } = backupNames(name);
   const drill = `${name}-drill`;
   await stage.apply({
     ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Restore', metadata: { name: drill } },

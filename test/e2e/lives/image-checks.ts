@@ -51,10 +51,12 @@ export const imageChecks: Record<string, { title: string; run(cluster: Living): 
   },
 
   mysql: {
-    title: "it runs as the image's user, and can install a plugin",
+    title: "it runs as the image's user, can install a plugin, and blocks no host after broken handshakes",
     async run(cluster) {
       assert.equal((await serverIn(cluster, cluster.leader(), 'mysqld')).uid, '999');
       await onPrimary(cluster, async (client) => {
+        const [rows] = await client.query('SELECT @@max_connect_errors > 1e9 AS isHigh');
+        assert.deepEqual(rows, [{ isHigh: 1 }]);
         await client.query("INSTALL PLUGIN connection_control SONAME 'connection_control.so'");
         await client.query('UNINSTALL PLUGIN connection_control');
       });

@@ -1,3 +1,4 @@
+import { checkoutOf } from '../../compat/releases.ts';
 import { testNamespaceLabels } from '../bench/bench.ts';
 import { type Helm, releaseName } from '../bench/helm.ts';
 import type { Kubectl } from '../bench/kubectl.ts';
@@ -11,7 +12,15 @@ export const operatorNamespace = 'quorate-e2e';
  * What helm needs to install Quorate. Unless the chart's defaults are asked for, each service has pods and an account of its own,
  * so that its log and its RBAC permissions can be judged.
  */
-export function chartArguments({ image, hasChartDefaults, helmArguments }: Options): string[] {
+export function chartArguments({ image, hasChartDefaults, fromRelease, helmArguments }: Options): string[] {
+  const here = ['--namespace', operatorNamespace, '--wait', '--timeout', '3m'];
+  if (fromRelease !== undefined)
+    return [
+      `${checkoutOf(fromRelease)}/deploy/helm/quorate`,
+      ...here,
+      '--set-string',
+      `image.tag=${fromRelease}`,
+    ];
   const colon = image.lastIndexOf(':');
   const values = [
     `image.repository=${image.slice(0, colon)}`,
@@ -19,7 +28,8 @@ export function chartArguments({ image, hasChartDefaults, helmArguments }: Optio
     'size=replicated',
   ];
   return [
-    ...['deploy/helm/quorate', '--namespace', operatorNamespace, '--wait', '--timeout', '3m'],
+    'deploy/helm/quorate',
+    ...here,
     ...(hasChartDefaults ? [] : values.flatMap((value) => ['--set', value])),
     ...helmArguments,
   ];

@@ -11,6 +11,7 @@ Pods must be reachable by their addresses: run it on a node, or in a pod of that
 For a real Kubernetes:
   --image REF       Quorate's image, with its tag (default: ${quorateImage})
   --chart-defaults  install with the chart's own image and size, in place of --image and size=replicated
+  --from-release C  install the release of that commit, by its chart, for the test release-upgrade
   --next-image REF  an image of another version of Quorate, to upgrade to in a test
   --set KEY=VALUE   a value of the chart; may be given more than once
   --values FILE     values of the chart; may be given more than once
@@ -21,6 +22,7 @@ export interface Options {
   image: string;
   hasChartDefaults: boolean;
   nextImage: string | undefined;
+  fromRelease: string | undefined;
   /** As helm takes them. */
   helmArguments: string[];
   only: string[];
@@ -38,6 +40,7 @@ export function readOptions(args: string[], environment: Record<string, string |
       image: { type: 'string', default: quorateImage },
       'chart-defaults': { type: 'boolean', default: false },
       except: list,
+      'from-release': { type: 'string' },
       'next-image': { type: 'string' },
       set: list,
       values: list,
@@ -49,6 +52,7 @@ export function readOptions(args: string[], environment: Record<string, string |
     image: values.image,
     hasChartDefaults: values['chart-defaults'],
     except: values.except,
+    fromRelease: values['from-release'],
     nextImage: values['next-image'],
     helmArguments: [
       ...values.values.flatMap((file) => ['--values', file]),

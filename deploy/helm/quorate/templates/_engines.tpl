@@ -167,5 +167,4 @@ metadata:
   name: example
 spec:
   size: 3
-  version: 3.5.16
 {{- end }}

@@ -10,7 +10,18 @@
 
 {{/* Not empty where all is in one pod. A release from before there were sizes, whose values are reused, stays as it is. */}}
 {{- define "quorate.isSmall" -}}
-{{- if eq (toString .Values.size) "small" }}true{{ end }}
+{{- $size := toString .Values.size }}
+{{- if eq $size "small" }}true
+{{- else if and (eq $size "auto") (not (include "quorate.wantsReplicas" .)) (not (include "quorate.firstStatefulSet" (list . "nats"))) (not (include "quorate.firstStatefulSet" (list . "redis"))) }}true
+{{- end }}
+{{- end }}
+
+{{/* Not empty where a value is set that only the size "replicated" has a use for. */}}
+{{- define "quorate.wantsReplicas" -}}
+{{- if .Values.worker.autoscaling.enabled }}true{{ end }}
+{{- range $service, $defaults := include "quorate.replicatedDefaults" . | fromYaml }}
+{{- if ne (toJson $defaults) (toJson (pick (index $.Values $service) "replicas" "resources")) }}true{{ end }}
+{{- end }}
 {{- end }}
 
 {{/* The part whose pods run a service or a bundled server: itself, or the operator. Takes (list $ "nats"). */}}

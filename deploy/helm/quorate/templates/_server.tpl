@@ -34,7 +34,7 @@ spec:
       targetPort: {{ .server }}
       protocol: TCP
 {{- end }}
-{{- if $persistence.enabled }}
+{{- if and $persistence.enabled (not (include "quorate.existingClaim" .)) }}
 ---
 # Not of the StatefulSet's own, whose templates for claims can never change.
 apiVersion: v1
@@ -65,8 +65,12 @@ metadata:
 spec:
   replicas: 1
   serviceName: {{ include "quorate.name" $name }}
+  {{- with include "quorate.firstStatefulSet" $name }}
+  {{- . | nindent 2 }}
+  {{- else }}
   # So that a pod that never became ready is replaced, too, when a value is corrected.
   podManagementPolicy: Parallel
+  {{- end }}
   selector:
     matchLabels:
       {{- include "quorate.selector" $name | nindent 6 }}
@@ -94,9 +98,21 @@ spec:
 {{- end }}
 {{- end }}
 
+{{/* The name of a PVC that it takes in place of one of this chart. */}}
+{{- define "quorate.existingClaim" -}}
+{{ (.persistence).existingClaim | default (include "quorate.firstClaim" (list .root .server)) }}
+{{- end }}
+
+{{/* Not empty where its volume is the one that a StatefulSet of the first chart adds to the pod by itself. */}}
+{{- define "quorate.hasClaimTemplate" -}}
+{{- $name := list .root .server }}
+{{- $hasTemplate := and (not (include "quorate.isSmall" .root)) (contains "volumeClaimTemplates" (include "quorate.firstStatefulSet" $name)) }}
+{{- if and $hasTemplate (.persistence).enabled (eq (include "quorate.existingClaim" .) (printf "data-%s-0" (include "quorate.name" $name))) }}true{{ end }}
+{{- end }}
+
 {{/* The name of its volume. Two names: an API server may merge an old and a new volume of one name to one that is both. */}}
 {{- define "quorate.serverVolume" -}}
-{{ .server }}-{{ if (.persistence).enabled }}claim{{ else }}scratch{{ end }}
+{{ if include "quorate.hasClaimTemplate" . }}data{{ else }}{{ .server }}-{{ if (.persistence).enabled }}claim{{ else }}scratch{{ end }}{{ end }}
 {{- end }}
 
 {{/* The container that makes its volume its own, as an item of a list; empty where none is wanted. */}}
@@ -193,7 +209,7 @@ spec:
 - name: {{ include "quorate.serverVolume" . }}
   {{- if (.persistence).enabled }}
   persistentVolumeClaim:
-    claimName: {{ include "quorate.name" $name }}
+    claimName: {{ include "quorate.existingClaim" . | default (include "quorate.name" $name) }}
   {{- else }}
   emptyDir: {}
   {{- end }}

@@ -7,6 +7,7 @@
   "server" "redis"
   "port" 6379
   "isPrivate" $isPrivate
+  "persistence" .Values.redis.persistence
   "command" (toYaml (list "redis-server" "--dir" "/data" "--appendonly" "yes" "--save" "" "--maxmemory-policy" "noeviction" "--hz" "1" "--protected-mode" (ternary "yes" "no" $isPrivate)))
   "probe" (toYaml (dict "tcpSocket" (dict "port" "redis")))
 ) }}

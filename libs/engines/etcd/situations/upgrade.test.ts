@@ -49,7 +49,7 @@ test('while the changed member restarts the others wait, and nobody speaks of re
   const plan = upgradeOf([leader(1), { number: 2, version: '3.5.16', silent: true }, ...well(3)]);
   assert.deepEqual([plan.reason, plan.steps], ['Upgrading', []]);
   const held = plan.status?.conditions.filter(({ status }) => status === 'True').map(({ type }) => type);
-  assert.deepEqual(held, ['Available', 'Upgrading', 'SpecApplied']);
+  assert.deepEqual(held, ['Available', 'Upgrading', 'SpecApplied', 'VersionSupported']);
 });
 
 test('a member that answers as the new one waits for Kubernetes to tell of its new container', () => {

@@ -17,3 +17,17 @@ export const images: ImageRecipe[] = Object.entries(servers.releases).map(([vers
     },
   };
 });
+
+/** Neither Debian nor conda-forge has 3.6. */
+export const currentImages: ImageRecipe[] = ['3.6.14'].map((version) => ({
+  reference: `quay.io/coreos/etcd:v${version}`,
+  debian: { release: 'bookworm', packages: ['base-files'] },
+  go: {
+    '/usr/local/bin/etcd': `go.etcd.io/etcd/server/v3@v${version}`,
+    '/usr/local/bin/etcdctl': `go.etcd.io/etcd/etcdctl/v3@v${version}`,
+    '/usr/local/bin/etcdutl': `go.etcd.io/etcd/etcdutl/v3@v${version}`,
+  },
+  setup: ['mkdir -p /var/etcd /var/lib/etcd'],
+  busybox: [],
+  config: { Env: [`PATH=${defaultPath}`], Cmd: ['/usr/local/bin/etcd'], WorkingDir: '/var/lib/etcd' },
+}));

@@ -1,12 +1,14 @@
+import { join } from 'node:path';
+import type { Downloads } from '../../../engine/servers.ts';
 import { defaultPath, type ImageRecipe, keepInLocalBin } from '../../../members/testing/image-recipe.ts';
-import { downloads, servers } from '../servers.ts';
+import { servers, downloads as tested } from '../servers.ts';
 
 /** docker.io/library/mongo, without `mongosh`. */
-export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version) => {
+function imageOf(version: string, downloads: Downloads): ImageRecipe {
   const isEight = version.startsWith('8.');
   return {
     reference: `docker.io/library/mongo:${version}`,
-    isInGate: isEight,
+    isInGate: version.startsWith('8.0.'),
     debian: { release: 'bookworm', packages: ['gosu', 'procps'] },
     download: { image: servers.image, downloads, version },
     copy: downloads.folders(version),
@@ -27,4 +29,10 @@ export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version) 
       Volumes: { '/data/db': {}, '/data/configdb': {} },
     },
   };
-});
+}
+
+export const images: ImageRecipe[] = Object.keys(tested.lists).map((version) => imageOf(version, tested));
+
+export const currentImages: ImageRecipe[] = ['8.3.7'].map((version) =>
+  imageOf(version, { ...tested, lists: { [version]: join(import.meta.dirname, `${version}.sha256`) } }),
+);

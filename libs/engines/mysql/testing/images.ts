@@ -2,12 +2,13 @@ import { defaultPath, type ImageRecipe, keepInLocalBin } from '../../../members/
 import { downloads, servers } from '../servers.ts';
 
 /** docker.io/library/mysql. It is Oracle Linux: `sh` is bash, and `mysqlbinlog`, `which` and `hostname` are missing. */
-export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version) => ({
+const imageOf = (
+  version: string,
+  source: Pick<ImageRecipe, 'debian' | 'download' | 'copy'>,
+): ImageRecipe => ({
   reference: `docker.io/library/mysql:${version}`,
   isInGate: version.startsWith('8.4.'),
-  debian: { release: 'bookworm', packages: ['gosu'] },
-  download: { image: servers.image, downloads, version },
-  copy: downloads.folders(version),
+  ...source,
   account: { name: 'mysql', id: 999, home: '/var/lib/mysql' },
   setup: [
     keepInLocalBin('mysqld', 'mysql', 'mysqladmin', 'mysqldump', 'mysql_tzinfo_to_sql'),
@@ -24,4 +25,19 @@ export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version) 
     Cmd: ['mysqld'],
     Volumes: { '/var/lib/mysql': {} },
   },
-}));
+});
+
+export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version) =>
+  imageOf(version, {
+    debian: { release: 'bookworm', packages: ['gosu'] },
+    download: { image: servers.image, downloads, version },
+    copy: downloads.folders(version),
+  }),
+);
+
+/** Only Debian's unstable has an LTS release of 9. */
+export const currentImages: ImageRecipe[] = ['9.7.4'].map((version) =>
+  imageOf(version, {
+    debian: { release: 'sid', packages: ['mysql-server-core', 'mysql-client-core', 'gosu'], version },
+  }),
+);

@@ -12,3 +12,11 @@ export const images: ImageRecipe[] = Object.entries(servers.releases).map(
     config: { Env: [`PATH=${defaultPath}`, `NATS_SERVER=${version}`], Cmd: ['nats-server'] },
   }),
 );
+
+export const currentImages: ImageRecipe[] = ['2.14.5'].map((version) => ({
+  reference: `docker.io/library/nats:${version}-alpine`,
+  debian: { release: 'bookworm', packages: ['base-files'] },
+  go: { '/usr/local/bin/nats-server': `github.com/nats-io/nats-server/v2@v${version}` },
+  busybox: 'all',
+  config: { Env: [`PATH=${defaultPath}`, `NATS_SERVER=${version}`], Cmd: ['nats-server'] },
+}));

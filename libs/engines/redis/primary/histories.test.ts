@@ -19,7 +19,9 @@ const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
   file: 'libs/engines/redis/primary/histories.test.ts',
   hasSurprises: true,
   mayBeginEmpty: true,
-  spec: fc.integer({ min: 0, max: 2 }).map((replicas) => redisSpec.parse({ shards: 1, replicas })),
+  spec: fc
+    .integer({ min: 0, max: 2 })
+    .map((replicas) => redisSpec.parse({ version: versions[0], shards: 1, replicas })),
   edits: {
     replicasChanged: (spec, pick) => ({ ...spec, replicas: pick % 4 }),
     versionChanged: (spec, pick) => ({ ...spec, version: versions[pick % versions.length] ?? '' }),

@@ -22,3 +22,22 @@ export const images: ImageRecipe[] = Object.entries(servers.releases).map(([vers
     },
   };
 });
+
+/** From conda-forge. Valkey's image has its programs under the names of Redis as well. */
+export const currentImages: ImageRecipe[] = [
+  { repository: 'docker.io/library/redis', name: 'redis', version: '8.8.0' },
+  { repository: 'docker.io/valkey/valkey', name: 'valkey', version: '9.1.0' },
+].map(({ repository, name, version }) => {
+  const folders = { '/usr/local/bin': 'bin', '/usr/local/lib': 'lib' };
+  const lists = { [version]: join(import.meta.dirname, `${name}-${version}.sha256`) };
+  const links = ['server', 'cli'].map((each) => `ln -sf valkey-${each} /usr/local/bin/redis-${each}`);
+  return {
+    reference: `${repository}:${version}`,
+    debian: { release: 'bookworm', packages: ['base-files'] },
+    download: { image: name, downloads: { lists, folders: () => folders }, version },
+    copy: folders,
+    account: { name, id: 999, home: `/home/${name}` },
+    setup: [...(name === 'valkey' ? links : []), `install -d -o ${name} -g ${name} /data`],
+    config: { Env: [`PATH=${defaultPath}`], WorkingDir: '/data', Cmd: [`${name}-server`] },
+  };
+});

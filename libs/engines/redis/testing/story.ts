@@ -48,7 +48,7 @@ export async function storyOf(
   const { namespace, name } = key;
   const metadata = { namespace, name, uid: 'uid-of-the-resource', annotations: {} };
   const resource = { apiVersion: `${type.group}/${type.version}`, kind: type.kind, metadata };
-  node.kube.put(type, { ...resource, spec: redisSpec.parse(given) });
+  node.kube.put(type, { ...resource, spec: redisSpec.parse({ version: '7.0.15', ...given }) });
 
   /** One pass: its plan, and how its steps failed. */
   async function pass(): Promise<{ plan: Plan; errors: string[] }> {

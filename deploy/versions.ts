@@ -1,0 +1,37 @@
+import { versions } from '../libs/engines/versions.ts';
+import type { Series, Versions } from '../libs/members/support.ts';
+
+/** docs/versions.md. Pure. */
+export const versionsMarkdown = (): string =>
+  [introduction, ...Object.values<Versions>(versions).map(sectionOf)].join('\n');
+
+const introduction = `<!-- Generated from libs/engines/versions.ts by "npm run generate". -->
+# Supported versions
+
+Quorate runs any version that a CRD accepts. The condition \`VersionSupported\` and \`quorate status\` warn of one that is end of life.
+It is \`Unknown\` for a series that is not listed here.
+
+A resource without \`spec.version\` gets the default when it is created, and keeps it. \`kubectl replace\`, or applying a deleted
+cluster again, gives it the default of that day. So set \`spec.version\` in production.
+
+"Tested" means that a cluster of that version was created, written to and read back, with [a stand-in for its image](testing.md#test-images).
+`;
+
+function sectionOf({ product, default: first, upgrades, series }: Versions): string {
+  const rows = series.map(
+    (each) =>
+      `| ${each.name}${each.isLts ? ' LTS' : ''} | ${endOf(each)} | ${each.upgradesFrom ?? '–'} | ${each.tested?.join(', ') ?? '–'} |`,
+  );
+  const head = ['| Series | End of life | Upgrades from | Tested |', '|---|---|---|---|'];
+  return [
+    `## ${product}`,
+    '',
+    `${first ? `Default: ${first}. ` : ''}${upgrades}`,
+    '',
+    ...head,
+    ...rows,
+    '',
+  ].join('\n');
+}
+
+const endOf = ({ endOfLife }: Series): string => (endOfLife === true ? 'ended' : (endOfLife ?? '–'));

@@ -1,0 +1,135 @@
+import { isDeepStrictEqual } from 'node:util';
+import { formatAnnotation, stateFormat } from '../compat/format.ts';
+import type { KubeObject } from '../kube/object.ts';
+import type { Blocked, Plan, Step } from './contract.ts';
+import type { Planner } from './decide.ts';
+import type { Approval } from './decision.ts';
+import { digest } from './digest.ts';
+import { isTooDeep } from './fit.ts';
+
+/**
+ * With `quorate.io/approval: required`, an edit of the spec waits until its plan is approved by its hash. Meanwhile the cluster is
+ * reconciled to the spec that was accepted last, so that failover and healing need no approval. Pure.
+ */
+export const approvalAnnotations = {
+  approval: 'quorate.io/approval',
+  approvedPlan: 'quorate.io/approved-plan',
+  acceptedSpec: 'quorate.io/accepted-spec',
+} as const;
+
+export const requiresApproval = ({ metadata }: KubeObject): boolean =>
+  metadata.annotations?.[approvalAnnotations.approval] === 'required';
+
+/** The spec with its defaults; `undefined` if the schema refuses it. */
+const parsed = ({ resource }: Planner, spec: unknown): unknown => resource.spec.safeParse(spec ?? {}).data;
+
+/** `undefined` if there is none, or the annotation cannot be read. */
+function acceptedSpec(planner: Planner, { metadata }: KubeObject): unknown {
+  try {
+    const spec: unknown = JSON.parse(metadata.annotations?.[approvalAnnotations.acceptedSpec] ?? '');
+    return spec === null || isTooDeep(spec) || parsed(planner, spec) === undefined ? undefined : spec;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether the spec must be accepted before anything is done for it. A deletion, a pause and an invalid spec need not. */
+function isPending(planner: Planner, resource: KubeObject): boolean {
+  if (!requiresApproval(resource) || resource.metadata.deletionTimestamp !== undefined) return false;
+  const wanted = parsed(planner, resource['spec']) as { paused?: boolean } | undefined;
+  if (wanted === undefined || wanted.paused) return false;
+  const accepted = acceptedSpec(planner, resource);
+  return accepted === undefined || !isDeepStrictEqual(parsed(planner, accepted), wanted);
+}
+
+/** The resource to observe and plan for: with the accepted spec in place of an edit that waits. */
+export function inForce(planner: Planner, resource: KubeObject): KubeObject {
+  const spec = isPending(planner, resource) ? acceptedSpec(planner, resource) : undefined;
+  return spec === undefined ? resource : { ...resource, spec };
+}
+
+/** Covers what the steps follow from: the accepted spec, the edited one, and which members serve. */
+export function planHash(planner: Planner, resource: KubeObject, facts: unknown): string {
+  const accepted = acceptedSpec(planner, resource);
+  const { of = 0, away = [] } = planner.margin?.(facts) ?? {};
+  return digest({
+    cluster: [planner.name, resource.metadata.namespace, resource.metadata.name],
+    from: accepted && parsed(planner, accepted),
+    to: parsed(planner, resource['spec']),
+    members: { of, away },
+  });
+}
+
+export function approveCommand({ resource }: Planner, { metadata }: KubeObject, hash: string): string {
+  const object = `${resource.plural}.${resource.group} ${metadata.name} -n ${metadata.namespace}`;
+  return `kubectl annotate ${object} --overwrite ${approvalAnnotations.approvedPlan}=${hash}`;
+}
+
+/** What a reconcile does about approval. */
+export interface Ruling {
+  approval: Approval;
+  /** In place of the steps of the plan. Absent if these may run. */
+  steps?: Step[];
+}
+
+/** `plan` is that for `inForce(resource)`. `undefined` if approval has no part in this reconcile. */
+export function rule(planner: Planner, resource: KubeObject, facts: unknown, plan: Plan): Ruling | undefined {
+  const { annotations = {}, deletionTimestamp } = resource.metadata;
+  // It would be out of date if approval were required again.
+  const isLeftOver = !requiresApproval(resource) && approvalAnnotations.acceptedSpec in annotations;
+  if (isLeftOver && deletionTimestamp === undefined)
+    return { approval: { state: 'accepted' }, steps: [accept(null, 'approval is no longer required')] };
+  if (!isPending(planner, resource)) return undefined;
+  const hash = planHash(planner, resource, facts);
+  const accepted = acceptedSpec(planner, resource);
+  const isApproved = annotations[approvalAnnotations.approvedPlan] === hash;
+  if (isApproved || (accepted === undefined && isInPlace(plan))) {
+    const why = isApproved
+      ? `plan ${hash} is approved`
+      : 'approval is required from now on, and the spec is in place';
+    return {
+      approval: { state: 'accepted', hash },
+      steps: [accept(JSON.stringify(resource['spec'] ?? {}), why)],
+    };
+  }
+  const approval: Approval = { state: 'held', hash, blocked: whyHeld(planner, resource, hash) };
+  return accepted === undefined ? { approval, steps: [] } : { approval };
+}
+
+/** The cluster is as its spec says. A healthy one may still have upkeep to do, e.g. after an upgrade of Quorate. */
+function isInPlace({ reason, steps, blocked, status }: Plan): boolean {
+  const inProgress: Record<string, string> = { Scaling: 'True', Upgrading: 'True', SpecApplied: 'False' };
+  const isMoving = status?.conditions.some(({ type, status: held }) => inProgress[type] === held) ?? true;
+  return (reason === 'Healthy' || steps.length === 0) && blocked === undefined && !isMoving;
+}
+
+/** The step's arguments are the annotations to write. The approval is used up by it. */
+const accept = (spec: string | null, why: string): Step => ({
+  step: 'acceptSpec',
+  why,
+  args: {
+    [approvalAnnotations.acceptedSpec]: spec,
+    ...(spec !== null && { [approvalAnnotations.approvedPlan]: null }),
+    [formatAnnotation]: String(stateFormat),
+  },
+});
+
+/** Names fields and never their values, which may be secret. */
+function whyHeld(planner: Planner, resource: KubeObject, hash: string): Blocked {
+  const accepted = acceptedSpec(planner, resource);
+  const [from, to] = [accepted, resource['spec']].map((spec) => Object(parsed(planner, spec)));
+  const changed = Object.keys({ ...from, ...to }).filter(
+    (field) => !isDeepStrictEqual(from[field], to[field]),
+  );
+  const edit =
+    accepted === undefined
+      ? 'no spec has been accepted yet, so nothing is done, not even a failover'
+      : `${changed.map((field) => `spec.${field}`).join(', ')} changed`;
+  const approved = resource.metadata.annotations?.[approvalAnnotations.approvedPlan]?.slice(0, 32);
+  const stale = approved ? [`the approval of ${approved} was for another edit or other members`] : [];
+  return {
+    rule: 'this resource is only changed by a plan that is approved',
+    evidence: [edit, `plan ${hash}`, ...stale].join('; '),
+    action: `review it with quorate plan, then run ${approveCommand(planner, resource, hash)}; or revert the edit`,
+  };
+}

@@ -1,0 +1,260 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, test } from 'node:test';
+import { zstdDecompressSync } from 'node:zlib';
+import { type Engine, labelsOf } from '../../libs/engine/contract.ts';
+import { type Decision, readDecision } from '../../libs/engine/decision.ts';
+import { runPass } from '../../libs/engine/pass.ts';
+import { decodeRecording } from '../../libs/engine/recording.ts';
+import { replay } from '../../libs/engine/replay.ts';
+import { everything } from '../../libs/engine/scope.ts';
+import { standingOf } from '../../libs/engine/standing.ts';
+import { engineOf } from '../../libs/engines/index.ts';
+import { engineNames } from '../../libs/engines/names.ts';
+import { plannerOf } from '../../libs/engines/planners.ts';
+import { resourceTypeOf } from '../../libs/kube/definition.ts';
+import { parseKey } from '../../libs/kube/key.ts';
+import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
+import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
+import { pieceName, piecesIn, piecesSince } from '../../libs/members/backup/log.ts';
+import { folderStore } from '../../libs/store/folder.ts';
+import { checkPart, readManifest, readPart } from '../../services/backup/read.ts';
+import { freshFolder, quorate } from '../command.ts';
+import { type Fixture, fixturesOf, objectsOf } from './fixtures.ts';
+import { releases } from './releases.ts';
+
+const { signal } = new AbortController();
+const recordingOf = ({ path }: Pick<Fixture, 'path'>) => decodeRecording(readFileSync(path));
+const [first = '', ...later] = releases;
+
+test('every release has left a recording, objects and a backup of each engine that it had', () => {
+  for (const release of later)
+    for (const kind of ['quorate', 'objects.json.gz', 'backup.tar.zst'] as const) {
+      const names = fixturesOf(kind).flatMap((each) => (each.release === release ? each.name : []));
+      assert.deepEqual(
+        engineNames.filter((name) => !names.includes(name)),
+        [],
+        `${release} ${kind}`,
+      );
+    }
+});
+
+describe('recordings', () => {
+  for (const fixture of fixturesOf('quorate'))
+    test(`${fixture.release} ${fixture.name}: every record is read, and planned again`, () => {
+      const { decisions } = recordingOf(fixture);
+      assert.ok(decisions.length > 5);
+      for (const decision of decisions) {
+        const planner = plannerOf(decision.engine.name) ?? assert.fail(decision.engine.name);
+        const replayed = replay(planner, decision);
+        if (decision.facts) planner.roles?.(decision.facts);
+        const differences = replayed.outcome === 'different' ? replayed.differences : [];
+        // New pods may get other start scripts. That old ones are left alone is shown below.
+        const isOfNewPod = (part: string) =>
+          /^steps\.\d+\.args\.object\.(spec|metadata\.annotations)\./.test(part);
+        const areReady = !JSON.stringify(decision.facts).includes('"ready":false');
+        // The first release had other steps. Its facts must lead to a plan, and a healthy cluster of ready pods must still be one.
+        const wrong = differences.filter(({ part, recorded, replayed: now }) =>
+          fixture.release === first
+            ? part === 'situation' && ((recorded === 'Healthy' && areReady) || now.startsWith('no plan'))
+            : !isOfNewPod(part),
+        );
+        assert.deepEqual(wrong, [], `${decision.id} ${decision.plan?.reason}`);
+      }
+    });
+
+  test('events and why explain a recording of the first release, with its repeats', async (t) => {
+    const from = ['--from', join(import.meta.dirname, 'fixtures', first, 'whole-life.quorate')];
+    const [events, why] = [
+      quorate(t, ['events', '--json', ...from]),
+      quorate(t, ['why', 'pod/recorded-1', ...from]),
+    ];
+    assert.deepEqual([await events.exited, await why.exited], [0, 0]);
+    const types = new Set(
+      events.output
+        .trim()
+        .split('\n')
+        .map((line) => JSON.parse(line).type),
+    );
+    assert.deepEqual([...types].sort(), ['change', 'pass', 'repeats']);
+    assert.match(why.output, /did createPod/);
+  });
+
+  test('a record of a later format is refused', () => {
+    const [decision] = recordingOf(fixturesOf('quorate')[0] ?? assert.fail()).decisions;
+    assert.throws(() => readDecision({ ...decision, format: 3 }), { code: 'FORMAT_NEWER' });
+  });
+});
+
+const upkeep = ['takeClaim', 'setLabels', 'recordNotes', 'applyService', 'applyBudget'];
+
+/** The fixture's objects in an API of their own. Members, and Secrets, answer as in its last record of a healthy cluster. */
+function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObject[]) => void = () => {}) {
+  const { decisions } = recordingOf({ path: fixture.path.replace('objects.json.gz', 'quorate') });
+  const last =
+    decisions.findLast(({ plan }) => plan?.reason === 'Healthy') ?? assert.fail('it was never healthy');
+  const key = parseKey(last.key) ?? assert.fail();
+  const real = engineOf(key.engine) ?? assert.fail();
+  const type = resourceTypeOf(real.resource);
+  const [resource = assert.fail(), ...owned] = objectsOf(fixture);
+  change(resource, owned);
+  // Nothing is asked of the addresses that the pods had then.
+  for (const { status } of owned) delete (status as { podIP?: string }).podIP;
+  const kube = createMemoryKube();
+  kube.put(type, resource);
+  for (const object of owned)
+    kube.put(Object.values(resourceTypes).find(({ kind }) => kind === object.kind) ?? assert.fail(), object);
+  const recorded = last.facts as { pods: { value: { name: string; ip: string }[] } };
+  const engine: Engine = {
+    ...real,
+    // Any other step might connect to a member. It is only recorded.
+    steps: Object.fromEntries(
+      Object.entries(real.steps).map(([name, step]) => [
+        name,
+        upkeep.includes(name) ? step : async () => ({ outcome: 'done' }),
+      ]),
+    ),
+    async observe(context) {
+      const {
+        resource: fact,
+        pods,
+        claims,
+        services,
+        budgets,
+      } = (await real.observe(context)) as Record<string, unknown> & typeof recorded;
+      for (const pod of pods.value ?? [])
+        pod.ip = recorded.pods.value.find(({ name }) => name === pod.name)?.ip ?? '';
+      return { ...recorded, resource: fact, pods, claims, services, budgets };
+    },
+  };
+  const names = { id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' };
+  const pass = (): Promise<Decision> =>
+    runPass({ engine, kube, key, scope: everything, now: () => last.nowMs, signal, ...names });
+  return { kube, pass, key, annotations: () => kube.kept(type)[0]?.metadata.annotations ?? {} };
+}
+
+const conditionOf = ({ plan }: Decision, type: string) =>
+  plan?.status?.conditions.find((each) => each.type === type);
+const named = (release: string, name: string) =>
+  fixturesOf('objects.json.gz').find((each) => each.release === release && each.name === name) ??
+  assert.fail(name);
+
+describe('running clusters', () => {
+  for (const fixture of fixturesOf('objects.json.gz'))
+    test(`${fixture.release} ${fixture.name}: it is healthy and as its spec says, and no pod is touched`, async () => {
+      const { pass } = adopted(fixture);
+      for (const decision of [await pass(), await pass()]) {
+        assert.deepEqual([decision.plan?.reason, decision.error], ['Healthy', undefined]);
+        assert.equal(
+          conditionOf(decision, 'SpecApplied')?.status,
+          'True',
+          conditionOf(decision, 'SpecApplied')?.message,
+        );
+        assert.deepEqual(
+          decision.steps.filter(({ step }) => !upkeep.includes(step)),
+          [],
+        );
+      }
+    });
+
+  test('an edit that the first release was holding is still held', async () => {
+    const decision = await adopted(named(first, 'guarded')).pass();
+    assert.partialDeepStrictEqual(standingOf(decision), { reason: 'ApprovalRequired' });
+    assert.partialDeepStrictEqual(decision.spec, { size: 3 });
+  });
+
+  test('its PVCs lose the owner reference by which Kubernetes would delete them', async () => {
+    const { kube, key, pass } = adopted(named(first, 'etcd'));
+    const owners = async () =>
+      (await kube.list(resourceTypes.claim, { labels: labelsOf(key) })).items.map(
+        ({ metadata }) => metadata.ownerReferences?.length,
+      );
+    assert.deepEqual(await owners(), [1, 1, 1]);
+    await pass();
+    assert.deepEqual(await owners(), [0, 0, 0]);
+  });
+
+  test('a change of spec.pod reaches its pods', async () => {
+    const { pass } = adopted(named(first, 'etcd'), ({ spec }) =>
+      Object.assign((spec as { pod: object }).pod, { labels: { team: 'shop' } }),
+    );
+    assert.match(conditionOf(await pass(), 'SpecApplied')?.message ?? '', /^spec\.pod\.labels: /);
+  });
+
+  test('a spent member number is not used again, also if the second release has forgotten it', async () => {
+    const forgotten = { 'quorate.io/notes': '{"seeds":0,"lastNumber":3,"formed":true,"version":"3.5.16"}' };
+    for (const more of [{}, forgotten]) {
+      const { pass } = adopted(named(first, 'etcd'), ({ metadata }) =>
+        Object.assign(metadata.annotations ?? {}, more),
+      );
+      assert.partialDeepStrictEqual((await pass()).facts, {
+        resource: { notes: { notes: { lastNumber: 4 } } },
+      });
+    }
+  });
+
+  test('an edit that the second release has applied without approval is not undone', async () => {
+    const { pass, annotations } = adopted(
+      named(first, 'guarded'),
+      ({ spec, metadata: { annotations: stored = {} } }) => {
+        Object.assign(spec as object, { size: 3 });
+        const accepted = JSON.stringify({ ...(spec as object), size: 5 });
+        Object.assign(stored, {
+          'quorate.io/notes': stored['quorate.io/identity'],
+          'quorate.io/accepted-spec': accepted,
+        });
+      },
+    );
+    assert.partialDeepStrictEqual((await pass()).spec, { size: 3 });
+    assert.equal(JSON.parse(annotations()['quorate.io/accepted-spec'] ?? '').size, 3);
+  });
+
+  test('state of a later format blocks the cluster, on the resource or on a pod, and nothing is written', async () => {
+    for (const at of [0, 1]) {
+      const { kube, pass } = adopted(named(first, 'etcd'), (resource, owned) => {
+        const object = [resource, ...owned.filter(({ metadata }) => metadata.labels?.[labels.member])][at];
+        Object.assign(object?.metadata.annotations ?? {}, { 'quorate.io/format': '2' });
+      });
+      assert.match(JSON.stringify(standingOf(await pass())), /has format 2; this version reads up to 1/);
+      assert.deepEqual(kube.writes, []);
+    }
+  });
+});
+
+describe('backups', () => {
+  function unpacked(t: Parameters<typeof freshFolder>[0], { path }: Fixture) {
+    const dir = freshFolder(t);
+    execFileSync('tar', ['-x', '-C', dir], { input: zstdDecompressSync(readFileSync(path)) });
+    const folders = globSync('**/manifest.json', { cwd: dir }).map(dirname);
+    return {
+      dir,
+      store: folderStore(dir),
+      folder: folders.sort().at(-1) ?? assert.fail('it has no manifest'),
+    };
+  }
+
+  for (const fixture of fixturesOf('backup.tar.zst'))
+    test(`${fixture.release} ${fixture.name}: its backup and its archive are read whole`, async (t) => {
+      const { store, folder } = unpacked(t, fixture);
+      const manifest = await readManifest(store, folder, signal);
+      const names = (await store.list(join(dirname(folder), 'log'), signal)).map(({ name }) => name);
+      const pieces = piecesIn(names);
+      assert.equal(piecesSince(manifest, pieces).length > 0, ['postgres', 'mysql'].includes(fixture.name));
+      const parts = [
+        ...manifest.parts.map((part) => ({ ...part, name: `${folder}/${part.name}` })),
+        ...pieces.map((piece) => ({ ...piece, name: pieceName(piece) })),
+      ];
+      assert.ok(manifest.parts.length > 0);
+      for (const part of parts)
+        await readPart({ store, cipher: undefined, name: part.name, check: checkPart(part), signal });
+    });
+
+  test('a manifest or an archive of a later format is refused', async (t) => {
+    const { dir, store, folder } = unpacked(t, fixturesOf('backup.tar.zst')[0] ?? assert.fail());
+    writeFileSync(join(dir, folder, 'manifest.json'), '{"format":2}');
+    await assert.rejects(readManifest(store, folder, signal), { code: 'FORMAT_NEWER' });
+    assert.throws(() => piecesIn(['default/shop/log/format-2/anything']), { code: 'FORMAT_NEWER' });
+  });
+});

@@ -1,0 +1,174 @@
+import { globSync, readFileSync } from 'node:fs';
+import type { Command } from 'commander';
+import { z } from 'zod';
+import { values } from '../../deploy/chart/values.ts';
+import { decisionSchema } from '../../libs/engine/decision.ts';
+import { definitionsOf } from '../../libs/engine/definitions.ts';
+import { engines } from '../../libs/engines/index.ts';
+import { crdOf } from '../../libs/kube/crd.ts';
+import { createMetrics } from '../../libs/service/metrics.ts';
+import { createProgram } from '../../services/cli/program.ts';
+import { apiOf, type Sources } from '../../services/console/server/api.ts';
+import { jsonOutputs } from './json-outputs.ts';
+
+/** The public surface of Quorate as it is now, one promise a line. surface.txt has what was ever promised. */
+export async function surface(): Promise<string[]> {
+  const { questions, streams } = apiOf({} as Sources);
+  const lines = [
+    ...definitionsOf(engines).flatMap((definition) => crdLines(crdOf(definition) as unknown as Crd)),
+    ...schemaLines('value ', z.toJSONSchema(values, { io: 'input' }) as Schema),
+    ...schemaLines('record ', z.toJSONSchema(decisionSchema, { io: 'input' }) as Schema),
+    ...createProgram().commands.flatMap(flagLines),
+    ...engines.flatMap(({ steps }) => Object.keys(steps).map((step) => `step ${step}`)),
+    ...createMetrics('any')
+      .getMetricsAsArray()
+      .map(({ name }) => `metric ${name}`),
+    ...Object.keys({ ...questions, ...streams }).map((name) => `route /api/${name}`),
+    ...spelledOut(),
+    ...(await documentedImports()),
+    ...Object.entries(await jsonOutputs()).flatMap(([command, output]) =>
+      pathsOf(output).map((path) => `json ${command} ${path}`),
+    ),
+  ];
+  return [...new Set(lines)].sort();
+}
+
+export const surfaceFile = 'test/compat/surface.txt';
+
+export const promised = (): string[] => readFileSync(surfaceFile, 'utf8').split('\n').filter(Boolean);
+
+/** The lines of `all` that `some` lacks. */
+export const lacking = (all: string[], some: string[]): string[] => [
+  ...new Set(all).difference(new Set(some)),
+];
+
+export interface Schema {
+  properties?: Record<string, Schema>;
+  items?: Schema;
+  required?: string[];
+  enum?: unknown[];
+  [keyword: string]: unknown;
+}
+
+export interface Crd {
+  metadata: { name: string };
+  spec: {
+    names: Record<string, string | string[]>;
+    versions: {
+      name: string;
+      schema: { openAPIV3Schema: Schema };
+      additionalPrinterColumns?: { name: string }[];
+    }[];
+  };
+}
+
+export function crdLines({ metadata, spec }: Crd): string[] {
+  const crd = `crd ${metadata.name}`;
+  return [
+    ...Object.entries(spec.names).flatMap(([what, names]) =>
+      [names].flat().map((name) => `${crd} ${what} ${name}`),
+    ),
+    ...spec.versions.flatMap(({ name, schema, additionalPrinterColumns = [] }) => [
+      ...schemaLines(`${crd}/${name} `, schema.openAPIV3Schema),
+      ...additionalPrinterColumns.map((column) => `${crd} column ${column.name}`),
+    ]),
+  ];
+}
+
+/** Default versions follow the databases' releases, see docs/compatibility.md. */
+const movingDefault = / (spec\.version|(nats|redis)\.image\.tag)$/;
+
+function schemaLines(prefix: string, { properties = {}, required = [] }: Schema): string[] {
+  return Object.entries(properties).flatMap(([name, node]) => {
+    const path = `${prefix}${name}`;
+    const kept = [
+      'type',
+      'minimum',
+      'maximum',
+      'maxLength',
+      'pattern',
+      ...(movingDefault.test(path) ? [] : ['default']),
+    ];
+    const said = kept.flatMap((keyword) =>
+      node[keyword] === undefined ? [] : `${keyword}=${JSON.stringify(node[keyword])}`,
+    );
+    return [
+      [path, ...(required.includes(name) ? ['required'] : []), ...said].join(' '),
+      ...(node.enum ?? []).map((value) => `${path} takes ${value}`),
+      ...schemaLines(node.items ? `${path}[].` : `${path}.`, node.items ?? node),
+    ];
+  });
+}
+
+function flagLines(command: Command): string[] {
+  const name = `command ${command.name()}`;
+  const flags = command.options.flatMap(({ short, long, defaultValue }) => [
+    ...[short, long].flatMap((flag) => (flag ? `${name} ${flag}` : [])),
+    ...(defaultValue === undefined ? [] : [`${name} ${long} default=${defaultValue}`]),
+  ]);
+  return [name, ...flags];
+}
+
+/** What has no list at run time is found by how the source spells it. */
+const spellings: Record<string, RegExp> = {
+  key: /'(quorate\.io\/[a-z-]+|etcd\.version)'/g,
+  metric: /['`](quorate_[a-z_]+)['`]/g,
+  variable: /\b((?:QUORATE|NATS|REDIS)_[A-Z_]+)(?::(?! entry| JSON)|'\])/g,
+  error: /^ +([A-Z_]+): entry\(/gm,
+  // Of plans, conditions and Events, and the types of conditions.
+  reason:
+    /(?:\b(?:reason|type|otherwise|failing|approvalRequired|taking|refused)\b[^'\n]{0,40}|\[|\bcondition\(\s*| [?:] )'([A-Z][a-z]+(?:[A-Z][a-z]*)*)'/g,
+};
+
+const notPublic = /\.test\.ts$|\/(testing|sandbox|simulate|page)\/|likeness/;
+
+function spelledOut(): string[] {
+  const files = globSync('{libs,services}/**/*.ts').filter((path) => !notPublic.test(path));
+  return files.flatMap((path) => {
+    const text = readFileSync(path, 'utf8');
+    const isOfStatus = /^(libs\/(engine|members|engines)|services\/observer)\//.test(path);
+    return Object.entries(spellings)
+      .filter(([what]) => what !== 'reason' || isOfStatus)
+      .flatMap(([what, pattern]) => [...text.matchAll(pattern)].map(([, name]) => `${what} ${name}`));
+  });
+}
+
+/** What the pages for authors of engines import, and what surface.txt says that they once did, as far as it is still exported. */
+async function documentedImports(): Promise<string[]> {
+  const pages = ['docs/outside-engines.md', 'docs/write-an-engine.md']
+    .map((path) => readFileSync(path, 'utf8'))
+    .join('');
+  const shown = [
+    ...pages.matchAll(/^import \{([^}]+)\} from '(?:quorate\/libs|\.\.\/\.\.)\/([^']+)';/gm),
+  ].flatMap(([, names = '', path]) =>
+    names
+      .split(',')
+      .flatMap((name) => /^\s*(?!type )(\w+)/.exec(name)?.[1] ?? [])
+      .map((name) => `import quorate/libs/${path} ${name}`),
+  );
+  const entry = Object.keys(await import('../../libs/sdk/index.ts')).map((name) => `import quorate ${name}`);
+  const kept = [...shown, ...promised().filter((line) => line.startsWith('import quorate/'))].map(
+    async (line) => {
+      const [, path = '', name = ''] = line.split(' ');
+      const module: object = await import(path.replace('quorate/', '../../')).catch(() => ({}));
+      return name in module ? [line] : [];
+    },
+  );
+  return [...entry, ...(await Promise.all(kept)).flat()];
+}
+
+/** Below these stand the user's data, or a status that the CRDs describe. */
+const opaque = ['before', 'after', 'status'];
+
+function pathsOf(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => pathsOf(item, `${path}[]`));
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([field, inner]) =>
+    inner === undefined
+      ? []
+      : [
+          `${path}.${field}`,
+          ...(opaque.includes(field) || path.includes(`.${field}`) ? [] : pathsOf(inner, `${path}.${field}`)),
+        ],
+  );
+}

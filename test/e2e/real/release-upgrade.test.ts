@@ -1,0 +1,171 @@
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
+import { mergePatch } from '../../../libs/kube/merge-patch.ts';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { saveFixtures } from '../../compat/save-fixtures.ts';
+import { realBenchOf } from '../bench/bench.ts';
+import { helmOf, releaseName } from '../bench/helm.ts';
+import { canaryEnvironment } from '../canary.ts';
+import { fromLaptop } from '../command-line.ts';
+import { chosenLives, inGate } from '../lives/all.ts';
+import { backUp, backupNames, createBackupClaim, type Taken } from '../lives/copy.ts';
+import { shareCpuEvenly } from '../lives/cpu-share.ts';
+import { etcdLife } from '../lives/etcd.ts';
+import { chapters, type Life } from '../lives/life.ts';
+import { type Living, living } from '../lives/living.ts';
+import { namesOf } from '../look.ts';
+import { conditionOf, openStage } from '../stage.ts';
+import { assertUntouched, fingerprint } from '../untouched.ts';
+
+/** An earlier release, installed by its chart, runs clusters under writers. Then `helm upgrade` brings this version. */
+
+const seen = await openStage();
+const { stage, watched } = seen;
+const { fromRelease = '', operatorNamespace } = realBenchOf(stage);
+await shareCpuEvenly(stage);
+
+/** It has only etcd, and no backups. */
+const isFirst = fromRelease === 'f25e926';
+const long = { timeout: 3_600_000 };
+const hasArchive = ({ engine }: Life) => ['postgres', 'mysql'].includes(engine);
+
+function forRelease(name: string, life: Life): Life {
+  const backup = {
+    continuous: true,
+    schedule: '0 3 1 1 *',
+    to: { claim: { name: backupNames(name).claim } },
+  };
+  // Without this, the MongoDB of 69c6756e does not start on Linux 6.19 and later.
+  const env = [...canaryEnvironment, { name: 'GLIBC_TUNABLES', value: 'glibc.pthread.rseq=1' }];
+  const more = hasArchive(life) ? { backup } : life.engine === 'mongodb' ? { pod: { env } } : {};
+  return { ...life, spec: mergePatch(life.spec, more) as object };
+}
+
+const clusters = chosenLives(isFirst ? ['etcd'] : undefined).map(([name, life]) =>
+  living(seen, name, forRelease(name, inGate(life))),
+);
+const [first = assert.fail('no engine is chosen')] = clusters;
+const guarded = isFirst ? living(seen, 'guarded', inGate(etcdLife)) : undefined;
+const all = [...clusters, ...(guarded ? [guarded] : [])];
+const backups = new Map<string, Taken>();
+const fingerprints = new Map<string, string[]>();
+
+/** The reporter holds back a suite until it has ended. */
+const step = (title: string, work: () => Promise<unknown>) =>
+  test(title, long, async (t) => {
+    await work().catch((error) => {
+      console.log(`FAILED ${t.fullName}: ${error.message}`);
+      throw error;
+    });
+    console.log(`passed ${t.fullName}`);
+  });
+
+const forEach = (title: string, concurrency: number, work: (cluster: Living) => Promise<unknown>) =>
+  describe(title, { concurrency, ...long }, () => {
+    for (const cluster of clusters) step(cluster.name, () => work(cluster));
+  });
+
+const isHeld = (cluster: Living) => conditionOf(cluster.resource(), 'Blocked')?.reason === 'ApprovalRequired';
+
+forEach(`${fromRelease} creates a cluster and backs it up`, 3, async (cluster) => {
+  if (hasArchive(cluster.life)) await createBackupClaim(cluster);
+  await chapters['it is created'](cluster);
+  await cluster.servesAll();
+  if (!isFirst) backups.set(cluster.name, await backUp(cluster, hasArchive(cluster.life)));
+});
+
+if (guarded)
+  step(`${fromRelease} spends a member number, and holds a scale-in`, async () => {
+    await chapters['it is created'](guarded);
+    await stage.kubectl('annotate', guarded.kind, guarded.name, 'quorate.io/approval=required');
+    await guarded.until(
+      'its spec is accepted',
+      () => guarded.resource()?.metadata.annotations?.['quorate.io/accepted-spec'],
+    );
+    await guarded.patch({ size: 1 });
+    await guarded.until('the edit is held', () => isHeld(guarded));
+    for (const size of [4, 3]) {
+      await first.patch({ size });
+      await first.rests(size);
+    }
+  });
+
+if (process.env['SAVE_FIXTURES'])
+  step('its fixtures are saved', async () => {
+    for (const cluster of all) await saveFixtures(fromRelease, cluster);
+  });
+
+step('helm upgrade', async () => {
+  for (const cluster of clusters) await cluster.rests(cluster.life.members);
+  for (const { name } of all) fingerprints.set(name, await fingerprint(stage, name));
+  const here = ['--namespace', operatorNamespace, '--wait', '--timeout', '4m'];
+  await helmOf(stage.bench)('upgrade', releaseName, 'deploy/helm/quorate', '--reset-values', ...here);
+  const upgradedMs = Date.now();
+  for (const cluster of all) {
+    // It may have had its first reconcile before Helm returned.
+    await stage.kubectl('annotate', cluster.kind, cluster.name, 'example.com/touched=yes');
+    await cluster.until('it is reconciled', () =>
+      watched.decisions(cluster.name).some(({ nowMs }) => nowMs > upgradedMs),
+    );
+  }
+});
+
+forEach('no member has restarted, and no write is lost', 3, async (cluster) => {
+  await cluster.rests(cluster.life.members);
+  assert.equal(conditionOf(cluster.resource(), 'SpecApplied')?.status, 'True');
+  await cluster.servesAll();
+  await assertUntouched(stage, cluster.name, fingerprints.get(cluster.name) ?? []);
+  if (!isFirst) await cluster.finish();
+});
+
+step('the history of the earlier release is read, with nothing but a kubeconfig', async () => {
+  for (const { name, life } of clusters)
+    assert.match(await fromLaptop(stage, 'events', `${life.engine}/${name}`), /✔ createPod/);
+  assert.match(await fromLaptop(stage, 'why', `pod/${first.pods()[0]?.metadata.name}`), /did createPod/);
+  // It exits with 1 where this version decides otherwise.
+  const { counts } = JSON.parse(
+    await fromLaptop(stage, 'replay', '-A', '-o', 'json').catch(({ stdout }) => stdout),
+  );
+  assert.equal(counts.unreadable, 0);
+  assert.ok(counts.equal > 0);
+});
+
+if (!isFirst)
+  forEach('its backup is restored', 3, async (cluster) => {
+    const copy = await backups.get(cluster.name)?.restore();
+    await (copy ?? assert.fail('there is no backup')).verify();
+    await assertUntouched(stage, cluster.name, fingerprints.get(cluster.name) ?? []);
+    await cluster.remove();
+  });
+
+if (guarded) {
+  step('the scale-in is still held, and goes on when it is approved', async () => {
+    await guarded.until('the edit is held', () => isHeld(guarded));
+    await assertUntouched(stage, guarded.name, fingerprints.get(guarded.name) ?? []);
+    const edited = JSON.stringify(guarded.resource());
+    const [{ approval }] = JSON.parse(
+      await fromLaptop({ ...stage, input: edited }, 'plan', '-f', '-', '-o', 'json'),
+    );
+    await stage.kubectl(...approval.command.split(' ').slice(1));
+    await guarded.rests(1);
+    await guarded.finish();
+  });
+
+  step('spec.pod reaches the old pods, and no member number is given twice', async () => {
+    await chapters['a setting of its pods is changed: one after another gets it'](first);
+    await first.patch({ size: 4 });
+    await first.rests(4);
+    assert.match(namesOf(first.pods()), /etcd-5/);
+    await first.finish();
+  });
+
+  step('the old PVCs outlive their cluster', async () => {
+    await first.remove();
+    const isKept = ({ metadata }: KubeObject) =>
+      metadata.labels?.['quorate.io/keep-until'] && !metadata.ownerReferences && !metadata.deletionTimestamp;
+    await first.until(
+      'they are kept',
+      () => first.pods().length === 0 && first.claims().filter(isKept).length === 4,
+    );
+  });
+}

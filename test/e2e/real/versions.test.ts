@@ -1,0 +1,29 @@
+import { describe } from 'node:test';
+import { chosenLives } from '../lives/all.ts';
+import { shareCpuEvenly } from '../lives/cpu-share.ts';
+import { smokeTest } from '../lives/smoke.ts';
+import { openStage } from '../stage.ts';
+
+/** The smoke test on the versions that people choose today, which only have images for a real Kubernetes. */
+
+const seen = await openStage();
+await shareCpuEvenly(seen.stage);
+
+const valkey = { image: 'docker.io/valkey/valkey', version: '9.1.0' };
+
+/** By the name of a life: the clusters, each with what its spec gets. */
+const current: Record<string, Record<string, object>> = {
+  mysql: { 'mysql-9': { version: '9.7.4' } },
+  mongodb: { 'mongodb-8': { version: '8.3.7' } },
+  redis: { 'redis-8': { version: '8.8.0' }, valkey },
+  session: { 'valkey-primary': valkey },
+  postgres: { 'postgres-18': { version: '18.6' } },
+  etcd: { 'etcd-default': { version: undefined } },
+  nats: { 'nats-default': { version: undefined } },
+};
+
+describe('current versions', { concurrency: 3 }, () => {
+  for (const [of, life] of chosenLives())
+    for (const [name, spec] of Object.entries(current[of] ?? {}))
+      smokeTest(seen, name, { ...life, spec: { ...life.spec, ...spec } });
+});
