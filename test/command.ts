@@ -9,13 +9,22 @@ import { until } from './wait.ts';
 
 const main = join(import.meta.dirname, '../services/cli/main.ts');
 
+/** A test must never reach the cluster of ~/.kube/config. */
+export const noHome = '/nonexistent';
+
 /** The command line of Quorate as a user's shell would run it, without what this shell may have set. */
 export function quorate(
   t: TestContext,
   parameters: string[],
   environment: Record<string, string | undefined> = {},
 ) {
-  const base = { ...process.env, KUBECONFIG: undefined, NATS_URL: undefined, REDIS_URL: undefined };
+  const base = {
+    ...process.env,
+    KUBECONFIG: undefined,
+    NATS_URL: undefined,
+    REDIS_URL: undefined,
+    HOME: noHome,
+  };
   const child = spawn(process.execPath, [main, ...parameters], {
     env: { ...base, ...environment },
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -1,5 +1,6 @@
 import { globSync } from 'node:fs';
 import { engineNames } from '../libs/engines/names.ts';
+import { releases } from './compat/releases.ts';
 import { nodeTest, type Part } from './parts.ts';
 
 const node = process.execPath;
@@ -14,6 +15,9 @@ export const slowIntegrationTests = ['examples', 'teams', 'write-an-engine'].map
 
 export const simulationTests = globSync('libs/**/histories.test.ts').sort();
 
+/** Two cores do not carry all engines at once. */
+const upgradeBatches = ['kafka,mysql,zookeeper,mongodb,redis,postgres', 'cassandra,etcd,nats,app'];
+
 /** `npm run test:release`: all that the gate leaves out. Each part stands alone. */
 export const releaseParts: Part[] = [
   {
@@ -21,6 +25,25 @@ export const releaseParts: Part[] = [
     about: "the whole lifecycle of each engine on four nodes; writes the README's table",
     commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--chart-defaults', 'life']],
     env: { UPDATE_README: 'yes' },
+  },
+  {
+    name: 'upgrades',
+    about: 'helm upgrade from each earlier release, under running clusters on four nodes',
+    commands: releases.flatMap((commit, index) =>
+      (index === 0 ? ['etcd'] : upgradeBatches).map((engines) => [
+        'env',
+        `LIFE=${engines}`,
+        'test/kubernetes/four-nodes.sh',
+        KUBE_NODES,
+        '--from-release',
+        commit,
+      ]),
+    ),
+  },
+  {
+    name: 'versions',
+    about: "the smoke test on today's versions of the databases",
+    commands: [['test/kubernetes/four-nodes.sh', KUBE_NODES, '--current']],
   },
   {
     name: 'kubernetes',
@@ -52,8 +75,15 @@ export const releaseParts: Part[] = [
   },
   {
     name: 'integration',
-    about: 'presets, waves and usage on thirty clusters; the tutorial; the example of each engine',
-    commands: [nodeTest(2, slowIntegrationTests, 900_000)],
-    env: { EXAMPLES: engineNames.join() },
+    about:
+      'presets, waves and usage on thirty clusters; the tutorial; the example of each engine; a long recording in the console',
+    commands: [nodeTest(2, [...slowIntegrationTests, 'test/console/recording.test.ts'], 900_000)],
+    env: { EXAMPLES: engineNames.join(), RECORDS: '100000' },
+  },
+  {
+    name: 'package',
+    about: 'installation from the tarball and from git on Node 20; npm run release',
+    // One at a time: both write dist/.
+    commands: [nodeTest(1, globSync('test/package/*.test.ts').sort(), 1_200_000)],
   },
 ];

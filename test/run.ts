@@ -32,11 +32,14 @@ const all: Part[] = [
   },
   {
     name: 'unit',
-    about: 'plans, parsers and start scripts',
+    about: 'plans, parsers and start scripts; the fixtures of earlier releases, and the public surface',
     commands: [
       nodeTest(
         2,
-        filesOf('{libs,services}/**/*.test.ts', 'test/{checks,e2e/rights,e2e/run,faults/run}/*.test.ts'),
+        filesOf(
+          '{libs,services}/**/*.test.ts',
+          'test/{checks,compat,e2e/rights,e2e/run,faults/run}/*.test.ts',
+        ),
       ),
     ],
   },

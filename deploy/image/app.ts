@@ -14,7 +14,7 @@ const programs = [...services, 'operator', 'backup', 'cli', 'console'];
 const sources = ['package.json', 'LICENSE', 'libs', ...programs.map((name) => `services/${name}`)];
 /** What lies among it for tests alone, or for the machines of those who try Quorate out. */
 const notOurs =
-  /^services\/(cli\/(processes|toolchain)|console\/page)(\/|$)|\/(testing|sandbox)(\/|$)|\.test\.ts$/;
+  /^services\/(cli\/(bin|processes|toolchain)|console\/page)(\/|$)|\/(testing|sandbox)(\/|$)|\.test\.ts$/;
 /** Files of packages that no program reads: declarations, maps, documentation. */
 const notRun = ['**/*.d.ts', '**/*.d.mts', '**/*.d.cts', '**/*.map', '**/*.md', '**/*.markdown'];
 

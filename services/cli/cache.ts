@@ -5,19 +5,26 @@ import { fileURLToPath } from 'node:url';
 
 const repository = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
+/** This is the npm package, which is compiled, and not a checkout or the image. */
+export const isPackage = import.meta.filename.endsWith('.js');
+
 /**
- * A folder for things that can be made again, such as compiled code: in node_modules, or where that is not ours to
- * write to, in the user's cache.
+ * A folder for things that can be made again, such as compiled code: in a checkout's node_modules, and else in the user's
+ * cache.
  */
 export function cacheFolder(name: string): string {
-  const inModules = join(repository, 'node_modules', '.cache', 'quorate', name);
-  try {
-    mkdirSync(inModules, { recursive: true });
-    return inModules;
-  } catch {
-    // Installed by somebody else and read-only for us.
-    return join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'quorate', name);
+  const ofUser = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'quorate', name);
+  for (const folder of isPackage
+    ? [ofUser]
+    : [join(repository, 'node_modules', '.cache', 'quorate', name), ofUser]) {
+    try {
+      mkdirSync(folder, { recursive: true });
+      return folder;
+    } catch {
+      // Read-only for us. Whoever needs to write there reports it.
+    }
   }
+  return ofUser;
 }
 
 /** Where Node keeps compiled code from one start to the next, which takes a third off the start of a process. */

@@ -1,8 +1,10 @@
+import { basename } from 'node:path';
 import { Command, CommanderError } from 'commander';
 import { engineNames } from '../../libs/engines/names.ts';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import { version } from '../../libs/service/version.ts';
 import { addApply } from './commands/apply.ts';
+import { addCompletion, completionLines } from './commands/completion.ts';
 import { addCrd } from './commands/crd.ts';
 import { addEvents } from './commands/events.ts';
 import { addNew } from './commands/new.ts';
@@ -15,10 +17,11 @@ import { addUp } from './commands/up.ts';
 import { addUpgrade } from './commands/upgrade.ts';
 import { addUsage } from './commands/usage.ts';
 import { addWhy } from './commands/why.ts';
+import { addKubectlFlags, commandFirst } from './kubectl-flags.ts';
 
-/** Runs one command line. Returns the exit code: 0 done, 1 an error, said in a line with what to do, 2 wrong usage; a command may set another. */
-export async function runProgram(argv: string[]): Promise<number> {
-  const program = new Command('quorate')
+/** `isPlugin`: it was started as `kubectl quorate`. */
+export function createProgram(isPlugin = false): Command {
+  const program = new Command(isPlugin ? 'kubectl quorate' : 'quorate')
     .description('Runs stateful applications on Kubernetes, and can always say what it did and why.')
     .version(version)
     .helpCommand('help [command]', 'explain a command')
@@ -41,8 +44,19 @@ export async function runProgram(argv: string[]): Promise<number> {
   addRecover(program);
   addReplay(program);
   addCrd(program);
+  addCompletion(program);
+  addKubectlFlags(program, isPlugin);
+  return program;
+}
+
+/** Runs one command line. Returns the exit code: 0 done, 1 an error, said in a line with what to do, 2 wrong usage; a command may set another. */
+export async function runProgram([, path = '', ...given]: string[]): Promise<number> {
+  const name = basename(path);
+  const program = createProgram(name.startsWith('kubectl'));
+  const args = name.startsWith('kubectl_complete') ? ['__complete', ...given] : given;
   try {
-    await program.parseAsync(argv);
+    if (args[0] === '__complete') console.log((await completionLines(program, args.slice(1))).join('\n'));
+    else await program.parseAsync(commandFirst(args), { from: 'user' });
     return Number(process.exitCode ?? 0);
   } catch (error) {
     // Commander has said it already, help included.

@@ -316,7 +316,7 @@ test('an installed Quorate is reached by the kubeconfig alone; without the right
     const net = require('node:net'), args = process.argv.slice(2);
     if (!args.includes('quorate-operator-0')) process.exit(1);
     if (args[0] === 'exec') require('node:child_process').spawn(process.execPath, [${JSON.stringify(join(import.meta.dirname, '../../services/cli/main.ts'))}, ...args.slice(args.indexOf('--') + 2)], { stdio: 'inherit' }).on('exit', () => require('node:fs').writeFileSync(${JSON.stringify(calls)}, args.join(' ')));
-    else net.createServer((near) => near.on('error', () => {}).pipe(net.connect(${new URL(stack.natsUrl).port})).pipe(near)).listen(parseInt(args.at(-1)), '127.0.0.1');`;
+    else net.createServer((near) => near.on('error', () => {}).pipe(net.connect(${new URL(stack.natsUrl).port})).pipe(near)).listen(parseInt(args.at(-1)), '127.0.0.1', () => console.log('Forwarding'));`;
   await writeFile(standIn, script);
   await chmod(standIn, 0o755);
   const container = {

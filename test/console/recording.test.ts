@@ -113,35 +113,41 @@ test('a file that was changed or cut off is refused, and what a recording says i
   assert.equal(await page.locator('.planted').count(), 0);
 });
 
+const minuteOf = (round: number) =>
+  new Date(Date.parse('2026-11-21T07:15:00Z') + round * 60_000).toISOString().slice(0, 17);
+
 /** The same incident again and again, a minute apart, each time with objects and passes of its own. */
 function* repeated(count: number): Generator<RecordingEntry> {
   const text = JSON.stringify(entries);
   for (let round = 0; round * entries.length < count; round++) {
-    const minute = new Date(Date.parse('2026-11-21T07:15:00Z') + round * 60_000).toISOString().slice(0, 17);
     const own = text
-      .replaceAll('2026-11-21T07:15:', minute)
+      .replaceAll('2026-11-21T07:15:', minuteOf(round))
       .replaceAll(/-[0-9a-f]{4}-4/g, `-${round.toString(16).padStart(4, '0')}-4`);
     yield* JSON.parse(own);
   }
 }
 
-test('100,000 records of one cluster: the page holds only what can be seen, and answers a key at once', async (t) => {
+/** The release tests take 100,000. */
+const records = Number(process.env['RECORDS'] ?? 10_000);
+
+test(`${records} records of one cluster: the page holds only what can be seen, and answers a key at once`, async (t) => {
   const long = join(folder, 'long.quorate');
   await pipeline(
-    encodeRecording(header, repeated(100_000)),
+    encodeRecording(header, repeated(records)),
     createGzip({ level: 1, chunkSize: 2 ** 20 }),
     createWriteStream(long),
   );
+  const lastDay = minuteOf(Math.ceil(records / entries.length) - 1).slice(0, 10);
   const page = await open(t, `file://${empty}`);
   const openMs = await costMs(page, async () => {
     await drop(page, long);
-    await moment(page).getByText('2026-11-22').waitFor();
+    await moment(page).getByText(lastDay).waitFor();
     await page.locator('.vis-point').first().waitFor();
   });
   assert.ok((await page.locator('.vis-point, .vis-range').count()) < 700);
   const whyMs = await costMs(page, async () => {
     await page.locator('.member[aria-label^="db-4"]').click();
-    await page.locator('.answer', { hasText: 'pod/db-4 was made at 2026-11-22' }).waitFor();
+    await page.locator('.answer', { hasText: `pod/db-4 was made at ${lastDay}` }).waitFor();
   });
   const keyMs = await costMs(page, async () => {
     await page.keyboard.press('j');

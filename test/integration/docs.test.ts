@@ -10,10 +10,12 @@ import { allLives } from '../e2e/lives/all.ts';
 import { columns, withRow } from '../e2e/lives/readme-table.ts';
 
 /** What the documentation shows is what the chart takes; commands for a cluster are for the end-to-end tests. */
-const pages = ['README.md', ...globSync('docs/*.md').sort()].map((path) => ({
-  path,
-  text: readFileSync(path, 'utf8'),
-}));
+const pages = globSync(['*.md', 'docs/*.md'])
+  .sort()
+  .map((path) => ({
+    path,
+    text: readFileSync(path, 'utf8'),
+  }));
 
 const blocks = (text: string, language: string): string[] =>
   [...text.matchAll(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\`$`, 'gm'))].map(([, block = '']) => block);

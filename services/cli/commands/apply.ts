@@ -8,9 +8,10 @@ import { findPlace } from '../follow/place.ts';
 import { type End, showProgress } from '../follow/progress.ts';
 import { applyAsForeseen } from '../foresee/as-foreseen.ts';
 import { fieldManager } from '../foresee/edit.ts';
-import { type Foreseen, foreseeEdit, type Looking } from '../foresee/foresee.ts';
+import type { Foreseen, Looking } from '../foresee/foresee.ts';
 import { type Manifest, readManifests } from '../foresee/manifest.ts';
 import { namespaceFrom } from '../records/arguments.ts';
+import { planEdit } from '../remote/foreseer.ts';
 import { confirm } from '../show/confirm.ts';
 import { forecastLines } from '../show/forecast.ts';
 import { logTo } from '../show/log.ts';
@@ -30,9 +31,6 @@ const help = `
 It shows what "quorate plan" shows, and asks. Then it writes the edit as "kubectl apply" does.
 If the plan is another one by then, it writes nothing. After that it tells each step, until the
 edit is done or blocked. Ctrl-C ends only the telling.
-
-It reads the steps from NATS_URL, or from the "quorate up" that runs in this folder. Without
-either, it tells only what has changed.
 
 Exit code: 0 done, 1 not applied, 3 applied and blocked.
 
@@ -75,7 +73,7 @@ async function apply(options: ApplyOptions, command: Command): Promise<void> {
   try {
     const edits: { manifest: Manifest; shown: Foreseen }[] = [];
     for (const manifest of manifests) {
-      const shown = await foreseeEdit(looking, manifest);
+      const shown = await planEdit(looking, manifest);
       for (const line of [...forecastLines(shown, paintFor(process.stdout)), '']) screen.line(line);
       edits.push({ manifest, shown });
     }
@@ -90,7 +88,7 @@ async function apply(options: ApplyOptions, command: Command): Promise<void> {
     }
     const since = new Date();
     for (const { manifest, shown } of edits) {
-      await applyAsForeseen(kube, () => foreseeEdit(looking, manifest), manifest, shown);
+      await applyAsForeseen(kube, () => planEdit(looking, manifest), manifest, shown);
       screen.line(`Applied ${shown.key}`);
     }
     const end = await follow({ kube, natsUrl, since, screen }, manifests);

@@ -32,8 +32,8 @@ Every line of --json is an object with "type" and "time": "change" (of an object
 Kubernetes) or "pass" (what one pass saw, decided and did). docs/debugging.md describes
 their fields.
 
-It reads the records from NATS_URL, or from the "quorate up" that runs in this folder. With
---from it reads them from a file, and needs nothing else.
+It reads the records from NATS_URL, the "quorate up" in this folder, or the installed Quorate.
+With --from it reads them from a file, and needs nothing else.
 
 Examples:
   quorate events ${exampleCluster.key} --since 1h

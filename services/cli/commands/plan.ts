@@ -4,10 +4,11 @@ import { exampleCluster } from '../../../libs/engines/names.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { findPlace } from '../follow/place.ts';
-import { type Foreseen, foreseeDeletion, foreseeEdit, type Looking } from '../foresee/foresee.ts';
+import type { Foreseen, Looking } from '../foresee/foresee.ts';
 import { readManifests } from '../foresee/manifest.ts';
 import { namespaceFrom } from '../records/arguments.ts';
 import { keysFrom, onlyKey } from '../records/keys.ts';
+import { planDeletion, planEdit } from '../remote/foreseer.ts';
 import { forecastLines } from '../show/forecast.ts';
 import { paintFor } from '../show/paint.ts';
 import { openScreen } from '../show/screen.ts';
@@ -17,14 +18,15 @@ interface PlanOptions {
   delete?: string;
   namespace?: string;
   json?: true;
+  approve?: true;
   kube?: string;
   dir: string;
 }
 
 const help = `
 It shows each step in order, what serves meanwhile, and how it ends. If a rule blocks the
-edit, it says which one. Nothing is changed. It asks the members how they are, so it must
-run where their pods can be reached.
+edit, it says which one. Nothing is changed. It asks the members how they are: from the
+installed Quorate's pod if you may exec there, and else from this machine.
 
 Examples:
   quorate plan -f changed.yaml
@@ -41,6 +43,7 @@ export function addPlan(program: Command): void {
       '-n, --namespace <namespace>',
       'the namespace, if the file or the key names none (default: that of the kubeconfig)',
     )
+    .option('--approve', 'print the hash of the plan, and the command that approves it')
     .option('--json', 'print JSON')
     .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
     .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
@@ -67,11 +70,11 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
       return type !== undefined && (await kube.get(resourceTypeOf(type), namespace, name)) !== undefined;
     });
     const deleted = key && engineOf(key.engine);
-    if (key && deleted) foreseen.push(await foreseeDeletion(looking, deleted, key));
+    if (key && deleted) foreseen.push(await planDeletion(looking, deleted, key));
     if (options.file !== undefined) {
       const namespace = namespaceFrom(options.namespace);
       const { manifests } = await readManifests(options.file, namespace, engines);
-      for (const manifest of manifests) foreseen.push(await foreseeEdit(looking, manifest));
+      for (const manifest of manifests) foreseen.push(await planEdit(looking, manifest));
     }
     show(foreseen, options);
   } finally {
@@ -79,7 +82,7 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
   }
 }
 
-function show(foreseen: readonly Foreseen[], { json }: PlanOptions): void {
+function show(foreseen: readonly Foreseen[], { json, approve }: PlanOptions): void {
   const screen = openScreen(process.stdout);
   if (json) {
     screen.line(JSON.stringify(foreseen, undefined, 2));
@@ -88,6 +91,6 @@ function show(foreseen: readonly Foreseen[], { json }: PlanOptions): void {
   const paint = paintFor(process.stdout);
   for (const [index, each] of foreseen.entries()) {
     if (index > 0) screen.line('');
-    for (const line of forecastLines(each, paint)) screen.line(line);
+    for (const line of forecastLines(each, paint, approve)) screen.line(line);
   }
 }

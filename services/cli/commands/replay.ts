@@ -11,6 +11,7 @@ import { exportRecords } from '../records/export.ts';
 import { readRecording } from '../records/file.ts';
 import { recordedKey } from '../records/keys.ts';
 import { eachDecision, readRecords } from '../records/live.ts';
+import { resultsJson, surveyJson } from '../replay/json.ts';
 import { detailLines, reportLines } from '../replay/lines.ts';
 import { findAt, type Result, replayAll } from '../replay/results.ts';
 import { survey, surveyLines } from '../replay/survey.ts';
@@ -22,6 +23,7 @@ export interface ReplayOptions extends RedeliverOptions {
   since?: Date;
   at?: string;
   step?: true;
+  json?: true;
   export?: string;
   from?: string;
   kube?: string;
@@ -33,8 +35,8 @@ It takes what each pass saw, plans once more with this version of Quorate, and c
 with what was recorded. Nothing is touched. Only --redeliver wakes running workers, and their
 passes go by how things are now.
 
-It reads the records from NATS_URL, or from the "quorate up" that runs in this folder. With
---from it reads them from a file, and needs nothing else.
+It reads the records from NATS_URL, the "quorate up" in this folder, or the installed Quorate.
+With --from it reads them from a file, and needs nothing else.
 
 Exit code: 0 all equal, 1 something differs, 2 it could not be replayed.
 
@@ -72,6 +74,7 @@ export function addReplay(program: Command): Command {
         'step',
       ]),
     )
+    .addOption(new Option('--json', 'print JSON').conflicts(['step', 'export', 'redeliver']))
     .option('--from <file>', 'replay a file that was exported')
     .option('--kube <id>', 'the Kubernetes cluster, as the services name it (default: QUORATE_KUBE or local)')
     .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
@@ -112,23 +115,24 @@ async function replay(text: string | undefined, options: ReplayOptions, command:
   if (options.at !== undefined) {
     const found = findAt(results, options.at);
     if (found === undefined) return command.error(`error: there is no one pass at "${options.at}"`);
-    print(detailLines(found, paint, true));
+    print(options.json ? [resultsJson([found])] : detailLines(found, paint, true));
     seen = [found];
   } else if (options.step) seen = await walk(results);
-  else print(reportLines(results, paint));
+  else print(options.json ? [resultsJson(results)] : reportLines(results, paint));
   const isDifferent = seen.some(({ replayed }) => replayed.outcome === 'different');
   process.exitCode = isDifferent ? exitCodes.different : exitCodes.equal;
 }
 
 /** Replays what the bus keeps of all clusters. */
-async function replayEvery({ since, kube, dir }: ReplayOptions): Promise<void> {
+async function replayEvery({ since, json, kube, dir }: ReplayOptions): Promise<void> {
   const { signal } = new AbortController();
   await withBus(dir, signal, async (bus) => {
     const kept = await bus.keptSince('decisions');
     const wanted = { kube: kubeFrom(kube), since: since ? { decisions: since } : {}, signal };
     const found = await survey(eachDecision(bus, wanted), planners);
-    console.log(surveyLines(found, paintFor(process.stdout)).join('\n'));
-    if (kept && (!since || kept > since)) console.log(`What is kept begins at ${kept.toISOString()}.`);
+    console.log(json ? surveyJson(found) : surveyLines(found, paintFor(process.stdout)).join('\n'));
+    if (!json && kept && (!since || kept > since))
+      console.log(`What is kept begins at ${kept.toISOString()}.`);
     const { equal, different, unreadable } = found.counts;
     if (different > 0) process.exitCode = exitCodes.different;
     else if (equal > 0 && unreadable === 0) process.exitCode = exitCodes.equal;

@@ -24,8 +24,7 @@ interface StatusOptions {
 }
 
 const help = `
-It reads the API that KUBECONFIG names, or else that of the "quorate up" which runs in
-this folder. What the last pass found and decided comes from NATS_URL or that run.
+It shows the clusters of all namespaces; as "kubectl quorate", those of the current one.
 
 Examples:
   quorate status
@@ -42,7 +41,7 @@ export function addStatus(program: Command): void {
     .argument('[key]', 'only this cluster: <engine>/<namespace>/<name>, <engine>/<name> or <name>')
     .option(
       '-n, --namespace <namespace>',
-      'the namespace, if the key names none (default: that of the kubeconfig)',
+      'only this namespace; for a key that names none, the default is that of the kubeconfig',
     )
     .option('-w, --watch', 'go on showing it, drawn anew on every change')
     .option('--json', 'print JSON, with --watch a line for every change')
@@ -58,11 +57,13 @@ interface Sources {
 }
 
 async function status(text: string | undefined, options: StatusOptions, command: Command): Promise<void> {
-  const keys = text === undefined ? undefined : keysFrom(text, options.namespace).map(formatKey);
+  const keys = text === undefined ? undefined : keysFrom(text, options.namespace);
   if (keys?.length === 0) command.error(`error: "${text}" is no key; use <engine>/<namespace>/<name>`);
   const { kube: id, kubeconfigPath, namespaces, natsUrl } = await findPlace(options.dir, options.kube);
-  const kube = connectKube({ id, kubeconfigPath, namespaces });
-  const show = shower(keys, options);
+  // A tenant may not list more than that.
+  const only = keys?.[0]?.namespace ?? options.namespace;
+  const kube = connectKube({ id, kubeconfigPath, namespaces: only === undefined ? namespaces : [only] });
+  const show = shower(keys?.map(formatKey), options);
   try {
     await (options.watch ? watch : once)({ kube, natsUrl }, show);
   } finally {

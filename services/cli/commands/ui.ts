@@ -1,24 +1,21 @@
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { decodeRecording } from '../../../libs/engine/recording.ts';
 import { isError } from '../../../libs/errors/catalogue.ts';
-import { connectKube } from '../../../libs/kube/client.ts';
 import { readConfig, settings } from '../../../libs/service/config.ts';
-import { findInstalled, type Installed } from '../follow/installed.ts';
 import { findPlace, type Place } from '../follow/place.ts';
-import { kubeFrom } from '../records/arguments.ts';
+import { installed } from '../remote/connect.ts';
 import { logTo } from '../show/log.ts';
 
 interface UiOptions {
   allowApply?: true;
   namespace?: string;
-  quorateNamespace: string;
   port: number;
   open: boolean;
   from?: string;
@@ -43,7 +40,6 @@ export function addUi(program: Command): void {
     .description('open the console in a browser: what is, what happened, and what an edit would do')
     .option('--allow-apply', 'let edits be applied from the page; without it, it only reads')
     .option('-n, --namespace <namespace>', 'only the clusters of this namespace')
-    .option('--quorate-namespace <namespace>', 'the namespace that Quorate is installed in', 'quorate')
     .option('--port <port>', 'the port to listen on; 0 takes a free one', parsePort, 0)
     .option('--no-open', 'only print the address')
     .option('--from <file>', 'show a recording that was exported')
@@ -78,10 +74,6 @@ async function placeOf({ dir, kube }: UiOptions): Promise<Place | undefined> {
     return await findPlace(dir, kube);
   } catch (error) {
     if (!isError(error, 'CONFIG_INVALID') || process.env['KUBECONFIG']) throw error;
-    const kubeconfigPath = join(homedir(), '.kube', 'config');
-    const natsUrl = process.env['NATS_URL'] || undefined;
-    if (existsSync(kubeconfigPath))
-      return { kube: kubeFrom(kube), kubeconfigPath, namespaces: undefined, natsUrl };
     console.error(
       'There is no kubeconfig, and no "quorate up" runs here. The page shows the recordings that you drop on it.',
     );
@@ -92,33 +84,22 @@ async function placeOf({ dir, kube }: UiOptions): Promise<Place | undefined> {
 async function showLive(place: Place, options: UiOptions, signal: AbortSignal): Promise<void> {
   // Other commands start without all that.
   const { runConsole } = await import('../../console/server/console.ts');
-  const { kubeconfigPath, natsUrl } = place;
-  const asking = connectKube({ id: place.kube, kubeconfigPath });
-  let installed: Installed | undefined;
-  if (natsUrl === undefined && kubeconfigPath) {
-    const { quorateNamespace: namespace } = options;
-    installed = await findInstalled(asking, kubeconfigPath, namespace);
+  const release = installed();
+  if (release) console.error(`It uses the Quorate in the namespace ${release.namespace}.`);
+  else if (place.natsUrl === undefined)
     console.error(
-      installed
-        ? `It uses the Quorate in the namespace ${namespace}.`
-        : `No Quorate is seen in the namespace ${namespace}, so there are no records. Name another with --quorate-namespace.`,
+      'No installed Quorate was found, so there are no records. Name its namespace with --quorate-namespace.',
     );
-  }
-  const own = settings.pick({ QUORATE_KUBE: true, QUORATE_NAMESPACES: true, QUORATE_KUBES_NAMESPACE: true });
-  const config = readConfig(own, { ...installed?.settings, ...process.env });
-  const kube = options.kube ?? config.QUORATE_KUBE;
+  const config = readConfig(settings.pick({ QUORATE_KUBES_NAMESPACE: true }));
   const token = randomBytes(24).toString('base64url');
   await runConsole({
-    place: {
-      ...{ kube, kubeconfigPath, natsUrl: natsUrl ?? (await installed?.forwardNats(log, signal)) },
-      namespaces: options.namespace === undefined ? config.QUORATE_NAMESPACES : [options.namespace],
-    },
+    place: options.namespace === undefined ? place : { ...place, namespaces: [options.namespace] },
     kubesNamespace: config.QUORATE_KUBES_NAMESPACE,
-    foreseeThere: (id) => (id === kube ? installed?.foresee : undefined),
+    foreseeThere: (id) => (id === place.kube ? release?.foresee : undefined),
     mayApply: options.allowApply === true,
     listening: (port) => announce(`http://127.0.0.1:${port}/#token=${token}`, options),
     ...{ token, port: options.port, log, signal },
-  }).finally(() => asking.close());
+  });
 }
 
 async function showRecordings(options: UiOptions, signal: AbortSignal): Promise<void> {

@@ -20,8 +20,9 @@ import {
 } from '../../../libs/members/upgrade/resource.ts';
 import { compareVersions } from '../../../libs/members/versions.ts';
 import { findPlace } from '../follow/place.ts';
-import { foreseeEdit, type Looking } from '../foresee/foresee.ts';
+import type { Looking } from '../foresee/foresee.ts';
 import { namespaceFrom } from '../records/arguments.ts';
+import { planEdit } from '../remote/foreseer.ts';
 import { confirm } from '../show/confirm.ts';
 import { forecastLines } from '../show/forecast.ts';
 import { paintFor } from '../show/paint.ts';
@@ -142,7 +143,7 @@ async function foreseeAll(
   for (const [index, cluster] of clusters.entries()) {
     const { namespace = '', name } = cluster.metadata;
     const key = { engine: engine.name, namespace, name };
-    const foreseen = await foreseeEdit(looking, { engine, key, object: editedTo(cluster, to) });
+    const foreseen = await planEdit(looking, { engine, key, object: editedTo(cluster, to) });
     const { steps, end, reason } = foreseen.forecast;
     const wave = ends.findIndex((last) => index < last) + 1;
     const how = `${steps.length} ${steps.length === 1 ? 'step' : 'steps'}, then ${reason}`;

@@ -1,5 +1,7 @@
 import { type Command, Option } from 'commander';
+import { z } from 'zod';
 import { usageSubject } from '../../../libs/bus/subjects.ts';
+import { refuseNewer } from '../../../libs/compat/format.ts';
 import { databases } from '../../../libs/engines/index.ts';
 import { isError, messageOf } from '../../../libs/errors/catalogue.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
@@ -18,6 +20,7 @@ interface UsageOptions {
   by: 'cluster' | 'namespace';
   hourly?: true;
   csv?: true;
+  json?: true;
   namespace?: string;
   kube?: string;
   dir: string;
@@ -43,6 +46,7 @@ export function addUsage(program: Command): void {
     )
     .option('--hourly', 'a row for each hour, too')
     .option('--csv', 'print CSV')
+    .option('--json', 'print JSON: an object for each row, with the columns of the CSV')
     .option('-n, --namespace <namespace>', 'only this namespace (default: all)')
     .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
     .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
@@ -51,7 +55,7 @@ export function addUsage(program: Command): void {
 }
 
 async function usage(options: UsageOptions): Promise<void> {
-  const { since, by, namespace, csv } = options;
+  const { since, by, namespace, csv, json } = options;
   const place = await findPlace(options.dir, options.kube);
   const namespaces = namespace === undefined ? place.namespaces : [namespace];
   const kube = connectKube({ id: place.kube, kubeconfigPath: place.kubeconfigPath, namespaces });
@@ -67,9 +71,19 @@ async function usage(options: UsageOptions): Promise<void> {
     },
   });
   // Names in Kubernetes have nothing that CSV would have to quote.
-  const rows = csv ? cellsOf(found, by, 9) : align(cellsOf(found, by, 2));
-  for (const cells of rows) console.log(cells.join(csv ? ',' : '  ').trimEnd());
+  const rows = csv || json ? cellsOf(found, by, 9) : align(cellsOf(found, by, 2));
+  if (json) console.log(JSON.stringify(objectsOf(rows), undefined, 2));
+  else for (const cells of rows) console.log(cells.join(csv ? ',' : '  ').trimEnd());
   for (const gap of found.gaps) console.error(gapLine(gap));
+}
+
+/** The first column is a name, even if it has only digits. */
+function objectsOf([names = [], ...rows]: string[][]): object[] {
+  const typed = (cell: string, column: number) =>
+    column > 0 && /^[\d.]+$/.test(cell) ? Number(cell) : cell || null;
+  return rows.map((cells) =>
+    Object.fromEntries(cells.map((cell, column) => [names[column], typed(cell, column)])),
+  );
 }
 
 /** With the samples on the bus; without any where that cannot be asked. */
@@ -87,6 +101,7 @@ async function accountAt(place: Place, dir: string, holdings: Holding[], wanted:
           since,
           signal,
         })) {
+          refuseNewer('a usage sample', readAs(z.object({ format: z.number() }), payload)?.format, 1);
           const sample = readAs(usageSample, payload);
           if (sample) yield sample;
         }

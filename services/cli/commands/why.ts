@@ -29,8 +29,8 @@ const help = `
 It goes back in time: which step did this, which pass decided so, and what that pass saw. It
 ends at what Quorate did not do itself, such as an edit or a lost pod.
 
-It reads the records from NATS_URL, or from the "quorate up" that runs in this folder. With
---from it reads them from a file that "quorate events --export" wrote.
+It reads the records from NATS_URL, the "quorate up" in this folder, or the installed Quorate.
+With --from it reads them from a file that "quorate events --export" wrote.
 
 Examples:
   quorate why pod/${exampleCluster.name}-4

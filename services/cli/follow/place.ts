@@ -27,7 +27,7 @@ export async function findPlace(dir: string, kube?: string): Promise<Place> {
   if (kubeconfigPath === undefined && serviceAccountCredentials() === undefined) {
     throw new QuorateError(
       'CONFIG_INVALID',
-      `KUBECONFIG is not set, and no "quorate up" runs in ${resolve(dir)}`,
+      `KUBECONFIG is not set, there is no ~/.kube/config, and no "quorate up" runs in ${resolve(dir)}`,
     );
   }
   // The records of a run here are about the API of that run alone.

@@ -1,7 +1,8 @@
 import type { Engine } from '../../../libs/engine/contract.ts';
+import { failsLastingly } from '../../../libs/engine/decision.ts';
 import type { WatchableKube } from '../../../libs/kube/client.ts';
 import type { Log } from '../../../libs/service/log.ts';
-import { changeLines, stepLines } from '../show/changes.ts';
+import { changeLines, milestoneLines, stepLines } from '../show/changes.ts';
 import type { ClusterView } from '../show/cluster.ts';
 import type { Paint } from '../show/paint.ts';
 import type { Screen } from '../show/screen.ts';
@@ -17,6 +18,8 @@ export interface ProgressOptions {
   engines: readonly Engine[];
   /** The keys of the clusters to show; all without it. */
   only?: readonly string[];
+  /** Until `untilEnded` resolves, only failures and milestones get a line. */
+  isBrief?: boolean;
   screen: Screen;
   paint: Paint;
   /** Prints one line of progress. */
@@ -56,6 +59,7 @@ export function showProgress(options: ProgressOptions): Progress {
   const lastLines = new Map<string, string>();
   let look = (_views: readonly ClusterView[]): void => {};
   let isLive = screen.isTerminal;
+  let { isBrief = false } = options;
   let shown: readonly ClusterView[] = [];
   let burst: NodeJS.Timeout | undefined;
 
@@ -64,7 +68,7 @@ export function showProgress(options: ProgressOptions): Progress {
     if (signal.aborted) return;
     const views = state.views().filter(isShown);
     if (isLive) screen.region(['', ...clusterLines(views, paint)]);
-    else for (const line of changeLines(shown, views)) say(line);
+    else for (const line of (isBrief ? milestoneLines : changeLines)(shown, views)) say(line);
     shown = views;
     look(views);
   };
@@ -78,7 +82,7 @@ export function showProgress(options: ProgressOptions): Progress {
       followDecisions({ natsUrl, kube: kube.id, log, since, signal }, (decision) => {
         if (!isShown(decision)) return;
         state.decision(decision);
-        const lines = stepLines(decision, paint);
+        const lines = isBrief && !failsLastingly(decision) ? [] : stepLines(decision, paint);
         // A pass that fails again in the same way is no news.
         const news = lines.join('\n');
         if (news !== lastLines.get(decision.key)) for (const line of lines) say(line);
@@ -109,6 +113,7 @@ export function showProgress(options: ProgressOptions): Progress {
       screen.region([]);
       if (isLive) for (const line of clusterLines(shown, paint)) screen.line(line);
       isLive = false;
+      isBrief = false;
       return end;
     },
   };

@@ -1,3 +1,4 @@
+import { approvalAnnotations } from '../../../libs/engine/approval.ts';
 import { sortedJson } from '../../../libs/engine/digest.ts';
 import { isError } from '../../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
@@ -66,10 +67,14 @@ const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 /** What the API sets by itself; a file that was read from it has that, too, as it was then. */
 const setByApi = new Set(['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields']);
 
+const setByUsers: string[] = [approvalAnnotations.approval, approvalAnnotations.approvedPlan];
+
 /** Without the notes of Quorate, which may be old in such a file: e.g. of which members' numbers are spent. */
 export const ownOf = ({ metadata }: Partial<KubeObject>): Record<string, string> =>
   Object.fromEntries(
-    Object.entries(metadata?.annotations ?? {}).filter(([name]) => !name.startsWith('quorate.io/')),
+    Object.entries(metadata?.annotations ?? {}).filter(
+      ([name]) => !name.startsWith('quorate.io/') || setByUsers.includes(name),
+    ),
   );
 
 /** What is asked for, with the note that `kubectl apply` leaves of it, by which the next one knows what to remove. */

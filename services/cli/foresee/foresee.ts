@@ -1,3 +1,5 @@
+import { currentObject } from '../../../libs/compat/objects.ts';
+import { approveCommand, planHash, requiresApproval } from '../../../libs/engine/approval.ts';
 import type { StandingBlock } from '../../../libs/engine/blocked.ts';
 import type { Condition, Engine, Margin, Plan } from '../../../libs/engine/contract.ts';
 import { decide } from '../../../libs/engine/decide.ts';
@@ -19,12 +21,17 @@ export interface Foreseen {
   key: string;
   edit: 'create' | 'change' | 'nothing' | 'delete';
   /** Of the spec, with the defaults of both. */
-  changes: Difference[];
+  changes: Change[];
   /** What a reader must know to trust it rightly. */
   notes: string[];
   forecast: Omit<Forecast, 'blocked'>;
   blocked: StandingBlock | undefined;
+  /** Absent for a deletion, and for a spec that is invalid. */
+  approval?: { hash: string; isRequired: boolean; command: string };
 }
+
+/** `field` is the path with dots, e.g. `spec.size`. */
+export type Change = Difference & { field: string };
 
 export interface Looking {
   kube: ReadableKube;
@@ -84,11 +91,13 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
   });
   if (present && resource) checkSight(present, decide(engine, given(present)).plan);
   const { spec, plan } = decide(engine, given(resource));
+  const approval = resource &&
+    plan.reason !== 'InvalidSpec' && { approval: approvalOf(engine, resource, facts) };
   if (plan.reason === presetReasons.taking) {
     const filled = mergePatch(resource, plan.steps[0]?.args) as KubeObject;
     const all = differences(specOf(engine, present), specOf(engine, filled), ['spec']);
     const notes = [...edited.notes, plan.message];
-    return foresee(looking, { ...edited, resource: filled, changes: all, notes });
+    return { ...(await foresee(looking, { ...edited, resource: filled, changes: all, notes })), ...approval };
   }
   const found =
     plan.reason === 'InvalidSpec' || plan.reason === presetReasons.refused
@@ -102,11 +111,17 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
   return {
     key: formatKey(key),
     edit,
-    changes: [...changes],
+    changes: changes.map((change) => ({ ...change, field: change.path.join('.') })),
     notes: [...edited.notes, ...(away.length > 0 ? [silent] : [])],
     forecast: rest,
     blocked: blocked && { ...blocked, since },
+    ...approval,
   };
+}
+
+function approvalOf(engine: Engine, resource: KubeObject, facts: unknown): NonNullable<Foreseen['approval']> {
+  const hash = planHash(engine, currentObject(resource), facts);
+  return { hash, isRequired: requiresApproval(resource), command: approveCommand(engine, resource, hash) };
 }
 
 /** An edit may be half typed, and nobody has applied it: so real pods are given only the commands that they get anyway. */
@@ -122,8 +137,18 @@ function withPresentCommands(
 }
 
 /** The forecast for a plan by which nothing is ever done. */
-function asItIs({ reason, message, blocked }: Plan, margin: Margin | undefined): Forecast {
-  return { margin, steps: [], end: 'blocked', reason, message, blocked, marginAtEnd: margin };
+function asItIs({ reason, message, status, blocked }: Plan, margin: Margin | undefined): Forecast {
+  return {
+    margin,
+    steps: [],
+    end: 'blocked',
+    reason,
+    message,
+    status,
+    blocked,
+    marginAtEnd: margin,
+    simulatedMs: 0,
+  };
 }
 
 /** Of an edited spec, what the engine understands, its defaults with it; else as it is written. */

@@ -3,7 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { allocatorSettings, nodeOptionsOf } from '../../../libs/service/runtime.ts';
-import { compileCache } from '../cache.ts';
+import { compileCache, isPackage } from '../cache.ts';
 import { describeRun, runFolder, takeFolder } from '../run-folder.ts';
 import { type Images, ownImage } from '../toolchain/images.ts';
 import { type ProgramPaths, programVariables } from '../toolchain/programs.ts';
@@ -51,6 +51,7 @@ export interface Stack {
 }
 
 const repository = dirname(dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
+const main = isPackage ? 'main.js' : 'main.ts';
 
 /** Which of the three that the services need are given from outside; a kubeconfig of the folder's own run is not. */
 export function givenFromOutside(environment: Record<string, string | undefined>, dir: string) {
@@ -129,7 +130,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     if (given.kubeconfig !== undefined) return given.kubeconfig;
     let kubeconfigPath = '';
     const place = {
-      main: join(repository, 'libs/sandbox/main.ts'),
+      main: join(repository, 'libs/sandbox', main),
       dir: folder.sandbox,
       logPath: logPath('sandbox'),
       environment: base,
@@ -152,11 +153,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     for (const { name, service } of serviceInstances(options.services, options.workers ?? 2)) {
       const definition: ProcessDefinition = {
         name,
-        command: [
-          process.execPath,
-          ...nodeOptionsOf(service),
-          join(repository, 'services', service, 'main.ts'),
-        ],
+        command: [process.execPath, ...nodeOptionsOf(service), join(repository, 'services', service, main)],
         environment: {
           ...allocatorSettings,
           ...base,

@@ -8,6 +8,7 @@ import { shownUrl } from '../../../libs/service/access.ts';
 import { untilServed } from '../follow/clusters.ts';
 import { showProgress } from '../follow/progress.ts';
 import { runFolder } from '../run-folder.ts';
+import { confirm } from '../show/confirm.ts';
 import { logTo } from '../show/log.ts';
 import { paintFor } from '../show/paint.ts';
 import { openScreen, type Screen } from '../show/screen.ts';
@@ -28,6 +29,8 @@ export interface UpOptions {
   /** With it, the services are processes of their own; without, they are one. */
   workers?: number;
   install: boolean;
+  yes?: true;
+  verbose?: true;
 }
 
 const examplesFolder = join(import.meta.dirname, '../../../deploy/examples');
@@ -54,7 +57,12 @@ export async function up(options: UpOptions): Promise<void> {
       redis: given.redisUrl !== undefined,
     }),
     say,
-    { install: options.install, servers: given.kubeconfig ? [] : needed },
+    {
+      install: options.install,
+      servers: given.kubeconfig ? [] : needed,
+      mayUseSudo: async (packages) => options.yes ?? askForSudo(packages),
+      progress: downloadProgress(screen, say),
+    },
   );
   // Tries bubblewrap, so that a machine that forbids it is told before anything is started.
   if (programs.bwrap !== undefined) await findMachine(programVariables(programs));
@@ -66,7 +74,13 @@ export async function up(options: UpOptions): Promise<void> {
     const layout = workers === undefined ? { services: ['operator' as const] } : { workers };
     stack = await startStack({ dir, programs, images, ...layout, report: say, signal: stop.signal });
     introduce(stack, given, say);
-    const following = { screen, say, signal: stop.signal, isSandbox: given.kubeconfig === undefined };
+    const following = {
+      screen,
+      say,
+      signal: stop.signal,
+      isSandbox: given.kubeconfig === undefined,
+      isBrief: !options.verbose,
+    };
     await follow(stack, example, options.file ?? [], programs, following);
   } catch (error) {
     // Asked to stop in the middle of the start: that is no failure.
@@ -81,15 +95,36 @@ export async function up(options: UpOptions): Promise<void> {
   }
 }
 
+async function askForSudo(packages: string[]): Promise<boolean> {
+  if (process.stdin.isTTY)
+    return confirm(`Install ${packages.join(', ')} with sudo apt-get?`, process.stdin, process.stderr);
+  console.error('There is no terminal to ask at. With --yes, missing packages are installed with sudo.');
+  return false;
+}
+
+/** A terminal shows it in place. A log gets a line now and then. */
+function downloadProgress(screen: Screen, say: (text: string) => void): (text: string) => void {
+  let saidMs = performance.now();
+  return (text) => {
+    if (screen.isTerminal) return screen.region(text === '' ? [] : [text]);
+    if (text === '' || performance.now() - saidMs < 10_000) return;
+    saidMs = performance.now();
+    say(text);
+  };
+}
+
 function introduce(
   stack: Stack,
   given: ReturnType<typeof givenFromOutside>,
   say: (text: string) => void,
 ): void {
   const origin = (value: unknown, own: string) => (value === undefined ? own : 'given');
-  say(`Kubernetes: ${origin(given.kubeconfig, 'the embedded sandbox')}`);
-  say(`NATS: ${shownUrl(stack.natsUrl)} (${origin(given.natsUrl, 'started here')})`);
-  say(`Redis: ${shownUrl(stack.redisUrl)} (${origin(given.redisUrl, 'started here')})`);
+  const parts = [
+    `Kubernetes: ${origin(given.kubeconfig, 'the embedded sandbox')}`,
+    `NATS: ${shownUrl(stack.natsUrl)} (${origin(given.natsUrl, 'started here')})`,
+    `Redis: ${shownUrl(stack.redisUrl)} (${origin(given.redisUrl, 'started here')})`,
+  ];
+  say(parts.join('; '));
   say(`Logs: ${runFolder(stack.dir).logs}`);
 }
 
@@ -98,6 +133,7 @@ interface Following {
   say(text: string): void;
   signal: AbortSignal;
   isSandbox: boolean;
+  isBrief: boolean;
 }
 
 /** Applies the files, shows what becomes of them, and goes on showing until asked to stop. */
@@ -106,7 +142,7 @@ async function follow(
   example: Example | undefined,
   own: string[],
   programs: ProgramPaths,
-  { screen, say, signal, isSandbox }: Following,
+  { screen, say, signal, isSandbox, isBrief }: Following,
 ): Promise<void> {
   const since = new Date();
   const kube = connectKube({
@@ -126,6 +162,7 @@ async function follow(
       natsUrl: stack.natsUrl,
       engines,
       since,
+      isBrief,
       signal: following,
       ...view,
     });

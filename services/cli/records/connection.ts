@@ -25,7 +25,7 @@ export async function withBus<Result>(
   if (access === undefined) {
     throw new QuorateError(
       'CONFIG_INVALID',
-      `NATS_URL is not set, and no "quorate up" runs in ${resolve(dir)}`,
+      `NATS_URL is not set, no "quorate up" runs in ${resolve(dir)}, and no installed Quorate was reached (see --quorate-namespace)`,
     );
   }
   const log = logTo((line) => console.error(line));

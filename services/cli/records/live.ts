@@ -95,7 +95,17 @@ function entryOf({ subject, time, payload }: ReadMessage): RecordingEntry[] {
     return [{ event: { subject, storedAt: time.toISOString(), event: value } }];
   } catch (error) {
     // Whoever consumes it puts it aside in DEAD and says so; here is only what can be told.
+    if (isError(error, 'FORMAT_NEWER')) return leftOut(error.message);
     if (error instanceof SyntaxError || isError(error, 'DECISION_UNREADABLE')) return [];
     throw error;
   }
+}
+
+const warned = new Set<string>();
+
+/** One newer record must not hide all others, and must not go missing without a word. */
+function leftOut(why: string): never[] {
+  if (!warned.has(why)) console.error(`Some records are left out: ${why}`);
+  warned.add(why);
+  return [];
 }

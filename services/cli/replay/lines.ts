@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import type { Decision } from '../../../libs/engine/decision.ts';
+import { blockedBy, type Decision } from '../../../libs/engine/decision.ts';
 import type { Difference } from '../../../libs/engine/difference.ts';
 import type { Paint } from '../show/paint.ts';
 import type { Result } from './results.ts';
@@ -42,6 +42,7 @@ const folded = (text: string) => (text.length > longestText ? `${text.slice(0, l
 export function detailLines(result: Result, paint: Paint, withFacts: boolean): string[] {
   const { decision } = result;
   const { plan, error, steps, wokenBy, worker, engine, key } = decision;
+  const blocked = blockedBy(decision);
   const outcomes = steps.map(
     ({ why, outcome, detail }) => `  ${outcome.padEnd(8)} ${why}${detail ? ` (${detail})` : ''}`,
   );
@@ -50,7 +51,7 @@ export function detailLines(result: Result, paint: Paint, withFacts: boolean): s
     paint('dim', `  ${key}, decision ${decision.id} by ${worker}, engine ${engine.name} ${engine.version}`),
     paint('dim', `  woken by ${wokenBy.join(', ') || 'nothing but the time'}`),
     ...(plan ? [`  ${plan.message}`] : []),
-    ...(plan?.blocked ? [paint('yellow', `  blocked: ${plan.blocked.rule}: ${plan.blocked.evidence}`)] : []),
+    ...(blocked ? [paint('yellow', `  blocked: ${blocked.rule}: ${blocked.evidence}`)] : []),
     ...outcomes,
     ...(error ? [paint('red', `  ${error.code}: ${error.message}`)] : []),
     ...(withFacts ? factLines(decision) : []),

@@ -12,6 +12,21 @@ export function changeLines(before: readonly ClusterView[], after: readonly Clus
   ];
 }
 
+/** Of the same changes: how many members are ready, what blocks a cluster, and that it is available. Pure. */
+export function milestoneLines(before: readonly ClusterView[], after: readonly ClusterView[]): string[] {
+  const told = (cluster: ClusterView | undefined): string | undefined => {
+    if (!cluster) return undefined;
+    const ready = cluster.members.filter((member) => member.ready).length;
+    const blocked = cluster.notes.find(({ type }) => type === 'Blocked');
+    if (blocked) return `Blocked: ${blocked.message}`;
+    if (cluster.settled) return `Available, ${ready} of ${cluster.wanted ?? ready} members ready`;
+    return ready > 0 ? `${ready} ready` : 'starting';
+  };
+  return after
+    .filter((cluster) => told(cluster) !== told(before.find(({ key }) => key === cluster.key)))
+    .map((cluster) => `${cluster.key}: ${told(cluster)}`);
+}
+
 function clusterChanges(before: ClusterView | undefined, after: ClusterView): string[] {
   const lines: string[] = [];
   const say = (text: string) => lines.push(`${after.key}: ${text}`);

@@ -13,6 +13,8 @@ export interface ClusterView {
   notes: Note[];
   /** Whether it is backed up, and whether a backup was proven, where it asks for that. */
   backups: { type: string; holds: boolean; message: string }[];
+  /** What needs attention some day, and stands in the way of nothing. */
+  warnings?: string[];
   /** Available with all members ready, nothing in progress, and the status is about the present spec. */
   settled: boolean;
   /** A rule stands in the way of the present spec. */
@@ -91,6 +93,9 @@ export function viewCluster(
   const backups = (status.conditions ?? [])
     .filter(({ type }) => ['BackedUp', 'BackedUpContinuously', 'RestoreProven'].includes(type))
     .map(({ type, status: held, message = '' }) => ({ type, holds: held === 'True', message }));
+  const warnings = (status.conditions ?? [])
+    .filter(({ type, status: held }) => type === 'VersionSupported' && held === 'False')
+    .map(({ message = '' }) => message);
   // A backup or a restore has no phase; how far it is stands beside the condition for which people wait.
   const progress = status.phase || status.conditions?.find(({ type }) => type === 'Complete')?.reason;
   const isCurrent = status.observedGeneration === generation;
@@ -104,6 +109,7 @@ export function viewCluster(
     version: status.currentVersion || spec.version || '',
     notes,
     backups,
+    ...(warnings.length > 0 && { warnings }),
     settled: holds('Available') === true && isWhole && notes.length === 0 && isCurrent && !deletionTimestamp,
     blocked: isCurrent && holds('Blocked') === true,
     members,

@@ -14,21 +14,23 @@ const serve = (serving: number, of: number, away: string[] = []) => ({
 const foreseen: Foreseen = {
   key: 'etcd/default/a',
   edit: 'change',
-  changes: [{ path: ['spec', 'size'], before: 3, after: 2 }],
+  changes: [{ path: ['spec', 'size'], field: 'spec.size', before: 3, after: 2 }],
   notes: [],
   forecast: {
     margin: serve(3, 3),
     steps: [
       {
-        ...{ reason: 'ScaleIn', step: 'removeMember', subject: 'a-3' },
+        ...{ reason: 'ScaleIn', step: 'removeMember', subject: 'a-3', pass: 1, disruptive: true },
         ...{ why: 'member a-3: too many', margin: serve(2, 2) },
       },
       {
-        ...{ reason: 'NotListed', step: 'deletePod', subject: 'a-3' },
+        ...{ reason: 'NotListed', step: 'deletePod', subject: 'a-3', pass: 1, disruptive: true },
         ...{ why: 'pod a-3: not listed', margin: serve(1, 2, ['a-1']) },
       },
     ],
     end: 'rests',
+    status: undefined,
+    simulatedMs: 0,
     reason: 'Healthy',
     message: 'all well',
     marginAtEnd: serve(2, 2),

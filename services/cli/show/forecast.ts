@@ -6,8 +6,8 @@ import type { Paint } from './paint.ts';
 import { align } from './table.ts';
 
 /** What an edit would do, for people: each step with what serves meanwhile, and where it ends. Pure. */
-export function forecastLines(foreseen: Foreseen, paint: Paint): string[] {
-  const { key, edit, changes, notes, forecast, blocked } = foreseen;
+export function forecastLines(foreseen: Foreseen, paint: Paint, wantsHash = false): string[] {
+  const { key, edit, changes, notes, forecast, blocked, approval } = foreseen;
   const { steps, margin, marginAtEnd, reason, message, end } = forecast;
   const what = {
     create: 'is created',
@@ -30,7 +30,15 @@ export function forecastLines(foreseen: Foreseen, paint: Paint): string[] {
       : []),
     `${endWord}: ${reason}: ${message}${marginAtEnd ? `; ${marginText(marginAtEnd)}` : ''}`,
     ...(blocked ? blockedLines(blocked).map((line) => `  ${line}`) : []),
+    ...(approval && (wantsHash || (approval.isRequired && edit !== 'nothing'))
+      ? approvalLines(approval)
+      : []),
   ];
+}
+
+function approvalLines({ isRequired, hash, command }: NonNullable<Foreseen['approval']>): string[] {
+  const need = isRequired ? 'This resource requires approval' : 'No approval is required';
+  return [`${need}. Plan: ${hash}. To approve it:`, `  ${command}`];
 }
 
 /** The first step at which the fewest members can be lost, where that is fewer than now. */

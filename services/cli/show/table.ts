@@ -19,7 +19,8 @@ function oneCluster(cluster: ClusterView, paint: Paint): string[] {
   const backups = cluster.backups.map(
     ({ type, holds, message }) => `  ${paint(holds ? 'green' : 'yellow', type)}: ${message}`,
   );
-  return [head, ...memberLines(cluster.members, paint), ...doing(cluster, paint), ...backups];
+  const warnings = (cluster.warnings ?? []).map((message) => `  ${paint('yellow', 'Warning')}: ${message}`);
+  return [head, ...memberLines(cluster.members, paint), ...doing(cluster, paint), ...backups, ...warnings];
 }
 
 function colourOf({ phase, settled }: ClusterView) {

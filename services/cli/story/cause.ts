@@ -1,5 +1,5 @@
 import type { Blocked } from '../../../libs/engine/contract.ts';
-import type { Decision, StepRecord } from '../../../libs/engine/decision.ts';
+import { blockedBy, type Decision, type StepRecord } from '../../../libs/engine/decision.ts';
 import type { Difference } from './differences.ts';
 import type { History, Incarnation } from './history.ts';
 import { bareName, type Found, foundOf, namesIn, sawOf } from './named.ts';
@@ -54,7 +54,7 @@ export interface UnknownCause {
  */
 export function causeOf(history: History, decision: Decision, asked?: readonly StepRecord[]): PassCause {
   const { plan, error, steps } = decision;
-  const blocked = plan?.blocked;
+  const blocked = blockedBy(decision);
   const index = history.decisions.indexOf(decision);
   const before = history.decisions[index - 1];
   const names = namesIn(history.cluster, decision);
@@ -127,10 +127,10 @@ function askedMeanwhile(history: History, index: number): Cause[] {
 /** Conditions that mean that something is under way or in the way, of every engine. */
 const underWay = ['Blocked', 'Recovering', 'Upgrading', 'Scaling'];
 
-const isAtRest = ({ plan, steps }: Decision): boolean =>
+const isAtRest = ({ plan, approval, steps }: Decision): boolean =>
   plan?.status !== undefined &&
   steps.length === 0 &&
-  plan.blocked === undefined &&
+  blockedBy({ plan, approval }) === undefined &&
   !plan.status.conditions.some(({ type, status }) => underWay.includes(type) && status === 'True');
 
 /** The changes that a pass was woken by, or could see first, which no step made, of what it is about. */

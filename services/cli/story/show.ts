@@ -36,7 +36,7 @@ export function storyTo(
   const show = (entry: StoryEntry) => {
     if (since !== undefined && Date.parse(entry.time) < since.getTime()) return;
     count++;
-    if (form === 'json') return screen.line(JSON.stringify(entry));
+    if (form === 'json') return screen.line(jsonLines(entry).join('\n'));
     if (form === 'details' && entry.type === 'pass' && entry.same) return void same.push(entry);
     const lines = (form === 'details' ? entryLines : factLines)(entry, paint);
     if (lines.length === 0) return;
@@ -70,6 +70,15 @@ export function storyTo(
       console.error(`Nothing is recorded of ${key}${since ? ` since ${since.toISOString()}` : ''}; ${from}.`);
     },
   };
+}
+
+/** Programs that were written for the first release expect its repeats as entries of their own. */
+function jsonLines(entry: StoryEntry): string[] {
+  if (entry.type !== 'pass' || !entry.repeats) return [JSON.stringify(entry)];
+  const { repeats, decision, reason } = entry;
+  return [entry, { type: 'repeats', time: repeats.until, decision, ...repeats, reason }].map((each) =>
+    JSON.stringify(each),
+  );
 }
 
 /** A line as rows of the terminal, the later ones under the first one's text; in a pipe there is no width. */

@@ -1,6 +1,6 @@
 import { parseEvent } from '../../../libs/bus/envelope.ts';
 import type { Blocked } from '../../../libs/engine/contract.ts';
-import type { Decision, StepRecord } from '../../../libs/engine/decision.ts';
+import { blockedBy, type Decision, type StepRecord } from '../../../libs/engine/decision.ts';
 import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { type Difference, differences, isRestless } from './differences.ts';
@@ -26,6 +26,7 @@ export interface Pass {
   /** How many records of this worker should stand before it and do not, where any were lost. */
   missing?: number;
   blocked?: Blocked;
+  repeats?: NonNullable<Decision['repeats']>;
   steps: StepRecord[];
   error?: NonNullable<Decision['error']>;
   durationMs: number;
@@ -77,9 +78,16 @@ const seen = (before: Decision, after: Decision): Difference[] =>
 
 /** Whether nothing came of either, or the same nothing. */
 function isSame(before: Decision, after: Decision): boolean {
-  const told = ({ plan, steps, error, resource }: Decision) =>
+  const told = ({ plan, approval, steps, error, resource }: Decision) =>
     JSON.stringify([
-      ...[plan?.reason, plan?.message, plan?.blocked, error?.code, error?.message, resource?.uid],
+      ...[
+        plan?.reason,
+        plan?.message,
+        blockedBy({ plan, approval }),
+        error?.code,
+        error?.message,
+        resource?.uid,
+      ],
       steps.map(({ step, why, outcome, detail }) => [step, why, outcome, detail]),
     ]);
   return after.steps.every(({ outcome }) => outcome !== 'done') && told(before) === told(after);
@@ -91,7 +99,7 @@ function passOf(
   changes: ReadonlyMap<string, Change>,
 ): Pass {
   const { id, time, worker, engine, wokenBy, plan, steps, error, durationMs } = decision;
-  const blocked = plan?.blocked;
+  const blocked = blockedBy(decision);
   const saw = before && seen(before, decision);
   return {
     type: 'pass',
@@ -113,6 +121,7 @@ function passOf(
       before.plan.message === plan.message,
     same: before !== undefined && saw?.length === 0 && isSame(before, decision),
     ...(blocked && { blocked }),
+    ...(decision.repeats && { repeats: decision.repeats }),
     steps,
     ...(error && { error }),
     durationMs: durationMs.observe + durationMs.plan + durationMs.act,

@@ -1,4 +1,4 @@
-import type { Decision } from '../../../libs/engine/decision.ts';
+import { blockedBy, type Decision } from '../../../libs/engine/decision.ts';
 import { type Cause, causeOf, deletionCause, makerOf } from './cause.ts';
 import type { History, Incarnation } from './history.ts';
 
@@ -92,8 +92,8 @@ export function toldOnce({ about, parts }: Answer): Answer {
 }
 
 /** What a pass said of a condition. Whether it is blocked, the observer concludes from the plan or the error. */
-function statusOf({ plan, error }: Decision, type: string): string | undefined {
+function statusOf({ plan, approval, error }: Decision, type: string): string | undefined {
   const stated = plan?.status?.conditions.find((condition) => condition.type === type)?.status;
   if (stated !== undefined || type !== 'Blocked') return stated;
-  return plan?.blocked || (error && !error.retryable) ? 'True' : 'False';
+  return blockedBy({ plan, approval }) || (error && !error.retryable) ? 'True' : 'False';
 }

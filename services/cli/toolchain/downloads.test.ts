@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { test } from 'node:test';
-import { fetchFile } from './downloads.ts';
+import { freshFolder } from '../../../test/command.ts';
+import { fetchFile, fetchFiles } from './downloads.ts';
 
 const sha256 = createHash('sha256').update('a jar').digest('hex');
 
@@ -28,4 +29,17 @@ test('a download fails at once on a 404 or a wrong checksum, and after its last 
   await assert.rejects(fetchFile(await serving(t, 404, 200), sha256, [1]), /status 404/);
   await assert.rejects(fetchFile(await serving(t, 200), 'other', [1]), /its SHA-256 is/);
   await assert.rejects(fetchFile(await serving(t, 503, 502, 200), sha256, [1]), /status 502/);
+});
+
+test('files that have arrived are kept through a failure, and progress counts them', async (t) => {
+  const [one, other] = [await serving(t, 200), (await serving(t, 404, 200)).replace('a.jar', 'b.jar')];
+  const [lines, kept] = [[one, other].map((address) => `${sha256}  ${address}`), freshFolder(t)];
+  const told: object[] = [];
+  await assert.rejects(
+    fetchFiles(lines, kept, (progress) => told.push(progress)),
+    /status 404/,
+  );
+  // The first server has no answer left.
+  assert.equal((await fetchFiles(lines, kept, (progress) => told.push(progress))).length, 2);
+  assert.deepEqual(told.at(-1), { done: 2, of: 2, bytes: 10 });
 });

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { createWriteStream, existsSync, readFileSync } from 'node:fs';
-import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
+import { createHash, randomUUID } from 'node:crypto';
+import { createWriteStream, existsSync, readFileSync, statSync } from 'node:fs';
+import { copyFile, mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, isAbsolute, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -50,44 +50,66 @@ export function foldersOf(image: string, downloads: Downloads, version: string):
   );
 }
 
-/** How much there is to download, in bytes; `undefined` where a server does not say. The download itself tells of any failure. */
-export async function downloadBytes(downloads: Downloads, version: string): Promise<number | undefined> {
-  const sizes = linesOf(downloads, version).map(async (line) => {
-    const [, address = ''] = line.split('  ');
-    const asked = { method: 'HEAD', headers: { 'accept-encoding': 'identity' } };
-    const head = () => fetch(address, { ...asked, signal: AbortSignal.timeout(20_000) });
-    const response = await limited(head).catch(() => undefined);
-    return Number((response?.ok && response.headers.get('content-length')) || Number.NaN);
-  });
-  return (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0) || undefined;
+export interface Progress {
+  /** Files. */
+  done: number;
+  of: number;
+  bytes: number;
 }
 
-export async function download(image: string, downloads: Downloads, version: string): Promise<void> {
+/**
+ * Fetches the files of a list that `kept` does not have yet, so that a later attempt goes on where this one failed. Returns their paths,
+ * in the order of the list.
+ */
+export async function fetchFiles(
+  lines: string[],
+  kept: string,
+  report: (progress: Progress) => void,
+): Promise<string[]> {
+  await mkdir(kept, { recursive: true });
+  const progress = { done: 0, of: lines.length, bytes: 0 };
+  const fetched = lines.map(async (line) => {
+    const [sha256 = '', address = ''] = line.split('  ');
+    const file = join(kept, basename(address));
+    if (!existsSync(file)) {
+      const partial = `${file}.${randomUUID()}`;
+      await writeFile(partial, await limited(() => fetchFile(address, sha256)));
+      await rename(partial, file);
+    }
+    progress.done += 1;
+    progress.bytes += statSync(file).size;
+    report({ ...progress });
+    return file;
+  });
+  await Promise.allSettled(fetched);
+  return Promise.all(fetched);
+}
+
+export async function download(
+  image: string,
+  downloads: Downloads,
+  version: string,
+  report: (progress: Progress) => void = () => {},
+): Promise<void> {
   const folder = folderOf(image, downloads, version);
   if (existsSync(folder)) return;
+  const kept = `${folder}-files`;
   // Beside its place until it is whole, since several processes may do this at once.
   const work = await mkdtemp(`${folder}.`);
   try {
     const fresh = join(work, 'fresh');
     await mkdir(fresh);
-    const fetched = linesOf(downloads, version).map(async (line) => {
-      const [sha256 = '', address = ''] = line.split('  ');
-      await writeFile(join(work, basename(address)), await limited(() => fetchFile(address, sha256)));
-      return address;
-    });
-    // No download may still write when a failure removes the folder.
-    await Promise.allSettled(fetched);
-    for (const address of await Promise.all(fetched)) {
-      const file = join(work, basename(address));
-      if (address.endsWith('.conda')) await unpackConda(file, fresh);
-      else if (address.endsWith('.tar.bz2')) await unpackTar(file, fresh);
-      else if (address.endsWith('.whl')) await unpackPrograms(file, join(fresh, 'bin'));
-      else await rename(file, join(fresh, basename(address)));
+    for (const file of await fetchFiles(linesOf(downloads, version), kept, report)) {
+      if (file.endsWith('.conda')) await unpackConda(file, join(work, 'package.tar'), fresh);
+      else if (file.endsWith('.tar.bz2')) await unpackTar(file, fresh);
+      else if (file.endsWith('.whl')) await unpackPrograms(file, join(fresh, 'bin'));
+      else await copyFile(file, join(fresh, basename(file)));
     }
-    await rename(fresh, folder).catch((error) => {
-      // Another process was faster.
-      if (!existsSync(folder)) throw error;
-    });
+    await rename(fresh, folder);
+    await rm(kept, { recursive: true, force: true });
+  } catch (error) {
+    // Another process may have been faster, and have removed the files.
+    if (!existsSync(folder)) throw error;
   } finally {
     await rm(work, { recursive: true, force: true });
   }
@@ -113,8 +135,7 @@ export async function fetchFile(address: string, sha256: string, pausesMs = retr
 }
 
 /** The package is a zip file, with its files in `pkg-….tar.zst`. */
-async function unpackConda(file: string, target: string): Promise<void> {
-  const tar = `${file}.tar`;
+async function unpackConda(file: string, tar: string, target: string): Promise<void> {
   const zip = await openPromise(file);
   try {
     for await (const entry of zip.eachEntry()) {

@@ -1,10 +1,19 @@
 import type { Servers } from '../../../libs/engine/servers.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
-import { download, downloadBytes, folderOf, isDownloaded } from './downloads.ts';
+import { download, folderOf, isDownloaded } from './downloads.ts';
 import { findPrograms } from './find.ts';
 import { installedVersion } from './images.ts';
 import { findPrivilege, hasApt, installPackages } from './install.ts';
 import { describeMissing, type ProgramName, type ProgramPaths, packagesOf, programs } from './programs.ts';
+
+export interface Ensuring {
+  install?: boolean;
+  servers?: readonly Servers[];
+  /** Asked before sudo installs these packages. If absent, it may. */
+  mayUseSudo?(packages: string[]): Promise<boolean>;
+  /** Shows how far a download is, in place of the text before; an empty one when it has ended. */
+  progress?(text: string): void;
+}
 
 /**
  * Finds all the programs, and the servers that the sandbox is to run, and installs or downloads what is missing where that is
@@ -13,17 +22,18 @@ import { describeMissing, type ProgramName, type ProgramPaths, packagesOf, progr
 export async function ensurePrograms(
   names: readonly ProgramName[],
   say: (line: string) => void,
-  { install = true, servers = [] }: { install?: boolean; servers?: readonly Servers[] } = {},
+  options: Ensuring = {},
 ): Promise<ProgramPaths> {
-  const paths = await ensurePackages(names, say, { install, servers });
+  const { install = true, servers = [], progress } = options;
+  const paths = await ensurePackages(names, say, options);
   for (const { image, downloads } of servers) {
     const version = Object.keys(downloads?.lists ?? {}).at(-1);
     if (!downloads || version === undefined || isDownloaded(image, downloads, version)) continue;
     if (!install) throw new QuorateError('PROGRAM_MISSING', `${image} ${version}`, { missing: [image] });
-    const bytes = await downloadBytes(downloads, version);
-    const size = bytes === undefined ? '' : ` (${Math.ceil(bytes / 1e6)} MB)`;
-    say(`Downloading ${image} ${version}${size} to ${folderOf(image, downloads, version)}`);
-    await download(image, downloads, version);
+    say(`Downloading ${image} ${version} to ${folderOf(image, downloads, version)}`);
+    await download(image, downloads, version, ({ done, of, bytes }) =>
+      progress?.(done === of ? '' : `${done} of ${of} files, ${Math.ceil(bytes / 1e6)} MB`),
+    );
   }
   return paths;
 }
@@ -31,19 +41,21 @@ export async function ensurePrograms(
 async function ensurePackages(
   names: readonly ProgramName[],
   say: (line: string) => void,
-  { install, servers }: { install: boolean; servers: readonly Servers[] },
+  { install = true, servers = [], mayUseSudo = async () => true }: Ensuring,
 ): Promise<ProgramPaths> {
   const before = await findMissing(names, servers);
   if (before.isComplete) return before.paths;
   const packages = packagesOf(before.missing, before.servers);
-  const privilege = install && packages.length > 0 && hasApt() ? await findPrivilege() : undefined;
+  const privilege =
+    install && packages.length > 0 && hasApt() ? await findPrivilege(() => mayUseSudo(packages)) : undefined;
   if (privilege === undefined) throw missingError(before);
 
   say(`Installing from Debian: ${packages.join(', ')} (their services are not started)`);
-  const exitCode = await installPackages(packages, privilege);
+  const { exitCode, output } = await installPackages(packages, privilege);
   const after = await findMissing(names, servers);
-  if (!after.isComplete) throw missingError(after, exitCode);
-  return after.paths;
+  if (after.isComplete) return after.paths;
+  process.stderr.write(output);
+  throw missingError(after, exitCode);
 }
 
 interface Missing {

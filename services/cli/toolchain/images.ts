@@ -1,13 +1,16 @@
 import { execFile } from 'node:child_process';
-import { existsSync, realpathSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { copyFileSync, existsSync, realpathSync, renameSync } from 'node:fs';
+import { basename, delimiter, join, relative } from 'node:path';
 import { promisify } from 'node:util';
+import { digest } from '../../../libs/engine/digest.ts';
 import type { Downloads, Servers } from '../../../libs/engine/servers.ts';
+import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { Image } from '../../../libs/sandbox/node/images.ts';
 import { version } from '../../../libs/service/version.ts';
-import { cacheFolder } from '../cache.ts';
+import { cacheFolder, isPackage } from '../cache.ts';
 import { unpackDebian } from './debian.ts';
 import { download, foldersOf, isDownloaded } from './downloads.ts';
+import { machine } from './find.ts';
 
 const run = promisify(execFile);
 
@@ -22,7 +25,7 @@ export async function installedImages(all: readonly Servers[]): Promise<Images> 
       if (version === undefined) return [];
       return servers.downloads
         ? downloadedImages(servers, servers.downloads)
-        : [imageOf(servers, version, '/')];
+        : [installedImage(servers, version)];
     }),
   );
   return Object.fromEntries(found.flat());
@@ -44,7 +47,7 @@ export async function everyImage(all: readonly Servers[]): Promise<Images> {
 }
 
 async function imageOfRelease(servers: Servers, version: string, release: string): Promise<[string, Image]> {
-  if ((await installedVersion(servers)) === version) return imageOf(servers, version, '/');
+  if ((await installedVersion(servers)) === version) return installedImage(servers, version);
   const root = cacheFolder(`${servers.image}-${version}-${release}-${process.arch}`);
   const packages = servers.packagesOf?.(version) ?? servers.packages;
   // An empty folder may be there, which the new one replaces.
@@ -64,11 +67,21 @@ const downloadedImages = (servers: Servers, downloads: Downloads): [string, Imag
 /** Quorate's own, for the pods of backups: this very program. */
 export function ownImage(): Images {
   const repository = join(import.meta.dirname, '../../..');
+  const folders = isPackage ? packageFolders(repository) : checkoutFolders(repository);
+  return { [`quorate:${version}`]: { root: '/', programs: { node: process.execPath }, folders } };
+}
+
+/** The package is in node_modules/quorate/dist, and npm has put its dependencies into that node_modules or below. */
+const packageFolders = (dist: string): Record<string, string> => ({
+  '/app': join(dist, 'app'),
+  '/node_modules': join(dist, '../..'),
+});
+
+function checkoutFolders(repository: string): Record<string, string> {
   // They may be linked here from elsewhere.
   const packages = realpathSync(join(repository, 'node_modules'));
   const isElsewhere = relative(repository, packages).startsWith('..');
-  const folders = { '/app': repository, ...(isElsewhere && { [packages]: packages }) };
-  return { [`quorate:${version}`]: { root: '/', programs: { node: process.execPath }, folders } };
+  return { '/app': repository, ...(isElsewhere && { [packages]: packages }) };
 }
 
 const imageOf = ({ image, scripts, user }: Servers, version: string, root: string): [string, Image] => [
@@ -79,13 +92,41 @@ const imageOf = ({ image, scripts, user }: Servers, version: string, root: strin
   },
 ];
 
+/** A folder with copies of the programs that the environment names in place of those on PATH; `undefined` if it names none. */
+function namedPrograms({ image, variables = {} }: Servers): string | undefined {
+  const named = Object.entries(variables).flatMap(([variable, name]) =>
+    process.env[variable] ? [{ variable, name, file: process.env[variable] }] : [],
+  );
+  if (named.length === 0) return undefined;
+  const folder = cacheFolder(`${image}-named-${digest(named)}`);
+  for (const { variable, name, file } of named) {
+    if (!machine.isProgram(file))
+      throw new QuorateError('CONFIG_INVALID', `${variable}=${file} names no program`);
+    // A link would lead out of the container. A running program cannot be overwritten, only replaced.
+    copyFileSync(file, join(folder, `${name}.${process.pid}`));
+    renameSync(join(folder, `${name}.${process.pid}`), join(folder, name));
+  }
+  return folder;
+}
+
+function installedImage(servers: Servers, version: string): [string, Image] {
+  const [name, image] = imageOf(servers, version, '/');
+  const folder = namedPrograms(servers);
+  return [name, folder ? { ...image, folders: { '/usr/local/bin': folder } } : image];
+}
+
 /** The version of the servers on PATH, or of what they run on; `undefined` where there are none. */
-export async function installedVersion({ versionCommand }: Servers): Promise<string | undefined> {
+export async function installedVersion(servers: Servers): Promise<string | undefined> {
+  const { versionCommand } = servers;
   // Nothing has to be installed.
   if (!versionCommand) return '';
   const [program, ...args] = versionCommand;
+  const env = {
+    ...process.env,
+    PATH: [namedPrograms(servers), process.env['PATH']].filter(Boolean).join(delimiter),
+  };
   try {
-    const { stdout, stderr } = await run(program, args, { timeout: 10_000 });
+    const { stdout, stderr } = await run(program, args, { env, timeout: 10_000 });
     return /\d+(\.\d+)+/.exec(stdout + stderr)?.[0];
   } catch {
     // Not installed.

@@ -1,13 +1,18 @@
 import { spawn } from 'node:child_process';
 import { machine } from './find.ts';
 
-/** How this user may run a command as root without being asked for anything; `undefined` where not at all. */
+/** The command prefix that makes root of us; `undefined` where there is none. */
 export type Privilege = readonly string[] | undefined;
 
-/** The command prefix that makes root of us: none for root itself, `sudo -n` where sudo lets us without a password. */
-export async function findPrivilege(): Promise<Privilege> {
-  if (process.getuid?.() === 0) return [];
-  return (await run(['sudo', '-n', 'true'], 'ignore')) === 0 ? ['sudo', '-n'] : undefined;
+/** None is needed for root itself. sudo is not even tried unless `mayUseSudo` agrees; at a terminal it may ask for a password. */
+export async function findPrivilege(
+  mayUseSudo: () => Promise<boolean>,
+  uid = process.getuid?.(),
+): Promise<Privilege> {
+  if (uid === 0) return [];
+  if (!(await mayUseSudo())) return undefined;
+  const sudo = process.stdin.isTTY ? ['sudo'] : ['sudo', '-n'];
+  return (await run([...sudo, 'true'])).exitCode === 0 ? sudo : undefined;
 }
 
 /** Whether packages come from apt on this machine. */
@@ -17,11 +22,11 @@ export function hasApt(): boolean {
 
 /**
  * Installs Debian packages with one call of apt-get. None of the services that the packages bring is started, now or
- * at the next boot: Quorate starts its own, and nothing else on the machine may be touched. What apt-get says goes to
- * stderr. Returns apt-get's exit code.
+ * at the next boot: Quorate starts its own, and nothing else on the machine may be touched. Returns apt-get's exit code
+ * and output.
  */
-export function installPackages(packages: readonly string[], privilege: readonly string[]): Promise<number> {
-  return run([...privilege, '/bin/sh', '-c', installScript, 'quorate-install', ...packages], 'inherit');
+export function installPackages(packages: readonly string[], privilege: readonly string[]): Promise<Ran> {
+  return run([...privilege, '/bin/sh', '-c', installScript, 'quorate-install', ...packages]);
 }
 
 /**
@@ -66,15 +71,21 @@ fi
 exit $result
 `;
 
-function run(command: readonly string[], output: 'ignore' | 'inherit'): Promise<number> {
-  const [program = '', ...parameters] = command;
+interface Ran {
+  exitCode: number;
+  output: string;
+}
+
+function run([program = '', ...parameters]: readonly string[]): Promise<Ran> {
   return new Promise((resolve) => {
-    // Apt's output goes to stderr: stdout is for what scripts read from us.
-    const child = spawn(program, parameters, {
-      stdio: output === 'ignore' ? 'ignore' : ['ignore', process.stderr, process.stderr],
-    });
+    const child = spawn(program, parameters, { stdio: ['ignore', 'pipe', 'pipe'] });
+    let output = '';
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (chunk: Buffer) => {
+        output += chunk;
+      });
     // 127 is what a shell says of a program that is not there.
-    child.once('error', () => resolve(127));
-    child.once('exit', (code) => resolve(code ?? 1));
+    child.once('error', () => resolve({ exitCode: 127, output }));
+    child.once('close', (code) => resolve({ exitCode: code ?? 1, output }));
   });
 }

@@ -1,4 +1,4 @@
-import type { Decision, StepRecord } from '../../../libs/engine/decision.ts';
+import { blockedBy, type Decision, type StepRecord } from '../../../libs/engine/decision.ts';
 import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { nameOf } from '../../cli/story/objects.ts';
 import { hasHappened, isDeletion, isOfResource, momentAt, objectIn, type Past } from './past.ts';
@@ -79,8 +79,8 @@ const stepTones: Record<StepRecord['outcome'], Tone> = {
   ...{ nothing: 'idle', skipped: 'idle' },
 };
 
-function passTone({ error, plan, steps }: Decision): Tone {
-  if (error || plan?.blocked) return 'bad';
+function passTone({ error, plan, approval, steps }: Decision): Tone {
+  if (error || blockedBy({ plan, approval })) return 'bad';
   return steps.some(({ outcome }) => outcome === 'done') ? 'busy' : 'idle';
 }
 

@@ -5,9 +5,8 @@ import { type ConnectOptions, connectKube } from '../../../libs/kube/client.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
 import { structuralSchemaOf } from '../../../libs/kube/schema.ts';
 import { wait } from '../../../libs/service/backoff.ts';
-import type { Installed } from '../../cli/follow/installed.ts';
 import { fieldManager } from '../../cli/foresee/edit.ts';
-import { foreseeEdit } from '../../cli/foresee/foresee.ts';
+import { type Foreseen, foreseeEdit } from '../../cli/foresee/foresee.ts';
 import type { Manifest } from '../../cli/foresee/manifest.ts';
 import { eachRecord, followRecords } from '../../cli/records/live.ts';
 import type { Address, Cluster, ClustersLine, Editable, RecordsLine } from '../model/answers.ts';
@@ -26,7 +25,9 @@ export interface Sources {
   /** How a user reaches the API of a kube; `undefined` where there is no such kube. */
   reach(kube: string, user: User): ConnectOptions | undefined;
   /** Where this process cannot reach the members of a kube: who foresees in its place. */
-  foreseeThere?: ((kube: string) => Installed['foresee'] | undefined) | undefined;
+  foreseeThere?:
+    | ((kube: string) => ((manifest: Manifest, signal: AbortSignal) => Promise<Foreseen>) | undefined)
+    | undefined;
   mayApply: boolean;
 }
 

@@ -72,12 +72,12 @@ const digestOf = (foreseen: Foreseen): string =>
   createHmac('sha256', digestKey).update(forecastLines(foreseen, plain).join('\n')).digest('hex');
 
 /** A secret is known by its place. Of a change that is only in its path, so all that changes in a list of variables is hidden. */
-function hiddenChange({ path, before, after }: Foreseen['changes'][number]): object {
+function hiddenChange({ path, field, before, after }: Foreseen['changes'][number]): object {
   const isOfVariable = path.some((name) => /^env$|Env$/.test(name));
-  if (!isOfVariable) return { path, ...redact({ before, after }, digestKey) };
+  if (!isOfVariable) return { path, field, ...redact({ before, after }, digestKey) };
   const hidden = (value: unknown) =>
     value === undefined ? undefined : redact({ env: [{ value }] }, digestKey).env[0]?.value;
-  return { path, before: hidden(before), after: hidden(after) };
+  return { path, field, before: hidden(before), after: hidden(after) };
 }
 
 async function withEdit<Result>(

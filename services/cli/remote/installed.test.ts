@@ -4,7 +4,7 @@ import { createMemoryKube } from '../../../libs/kube/memory-kube.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
 import { findInstalled } from './installed.ts';
 
-test("a pod with Quorate's label in another namespace is not taken for Quorate", async () => {
+test("a pod with Quorate's label in another namespace is not taken for Quorate, unless the CRDs are of a release there", async () => {
   const kube = createMemoryKube();
   const put = (namespace: string) =>
     kube.put(resourceTypes.pod, {
@@ -12,9 +12,19 @@ test("a pod with Quorate's label in another namespace is not taken for Quorate",
       metadata: { namespace, name: 'operator', labels: { 'app.kubernetes.io/name': 'quorate' } },
       spec: { containers: [{ name: 'operator', env: [{ name: 'REDIS_URL', value: namespace }] }] },
     });
-  const found = async () => (await findInstalled(kube, 'kubeconfig', 'quorate'))?.settings['REDIS_URL'];
+  const found = async () => (await findInstalled(kube))?.settings['REDIS_URL'];
   put('a-tenant');
   assert.equal(await found(), undefined);
   put('quorate');
   assert.equal(await found(), 'quorate');
+  put('operators');
+  kube.put(resourceTypes.customResourceDefinition, {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: {
+      name: 'etcdclusters.etcd.database.coreos.com',
+      annotations: { 'meta.helm.sh/release-namespace': 'operators' },
+    },
+  });
+  assert.equal(await found(), 'operators');
 });

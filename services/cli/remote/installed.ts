@@ -1,0 +1,112 @@
+import { engines } from '../../../libs/engines/index.ts';
+import { isError, messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
+import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
+import type { ReadableKube } from '../../../libs/kube/kube.ts';
+import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
+import type { Log } from '../../../libs/service/log.ts';
+import { createTurns } from '../../../libs/service/turns.ts';
+import type { Foreseen } from '../foresee/foresee.ts';
+import type { Manifest } from '../foresee/manifest.ts';
+import { execIn, forwardPort } from './kubectl.ts';
+
+/** A Quorate that its chart has installed, as it is reached from outside, with the permissions of the kubeconfig. */
+export interface Installed {
+  namespace: string;
+  /** The settings of its worker that are no secrets. */
+  settings: Record<string, string | undefined>;
+  /** The URL of a port-forward to its bundled NATS, which lasts until the signal is aborted; `undefined` if it has none. */
+  forwardNats(log: Log, signal: AbortSignal): Promise<string | undefined>;
+  /**
+   * Runs `quorate plan` in the pod of a worker, where members can be reached: for an edit, or for the deletion of a cluster. One runs at
+   * a time, because it takes of that container's memory. One whose signal is aborted before its turn is skipped. Throws KUBE_FORBIDDEN
+   * without the permission for `pods/exec`.
+   */
+  foresee(asked: Manifest | ClusterKey, signal: AbortSignal): Promise<Foreseen>;
+}
+
+interface Container {
+  name: string;
+  env?: { name: string; value?: string }[];
+  ports?: { containerPort: number }[];
+}
+
+const natsPort = 4222;
+
+const unlessForbidden = (error: unknown): undefined => {
+  if (!isError(error, 'KUBE_FORBIDDEN')) throw error;
+  return undefined;
+};
+
+/**
+ * The namespace of the Helm release that owns the CRDs. Namespaces are not searched for Quorate's label: any tenant can put that on a
+ * pod, and would be sent edits with their secrets. Only an administrator can annotate a CRD.
+ */
+async function releaseNamespace(kube: ReadableKube, signal?: AbortSignal): Promise<string> {
+  const name = engines.map(({ resource }) => `${resource.plural}.${resource.group}`)[0] ?? '';
+  const crd = await kube
+    .get(resourceTypes.customResourceDefinition, undefined, name, signal)
+    .catch(unlessForbidden);
+  return crd?.metadata.annotations?.['meta.helm.sh/release-namespace'] ?? 'quorate';
+}
+
+/** `undefined` where there is none, or no permission to look for it. `signal` is for this search alone. */
+export async function findInstalled(
+  kube: ReadableKube,
+  given?: string,
+  signal?: AbortSignal,
+): Promise<Installed | undefined> {
+  const namespace = given ?? (await releaseNamespace(kube, signal));
+  const find = async (isIt: (container: Container) => boolean, inTime?: AbortSignal) => {
+    const labels = { 'app.kubernetes.io/name': 'quorate' };
+    const { items } = await kube.list(resourceTypes.pod, {
+      labels,
+      namespace,
+      ...(inTime && { signal: inTime }),
+    });
+    return items.filter(isRunning).flatMap(({ metadata: { name }, spec }) => {
+      const container = (spec as { containers: Container[] }).containers.find(isIt);
+      return container ? [{ container, pod: { namespace, name } }] : [];
+    })[0];
+  };
+  // Of all containers, those of workers alone are told where Redis is.
+  const isWorker = ({ env = [] }: Container) => env.some(({ name }) => name === 'REDIS_URL');
+  const hasNats = ({ ports = [] }: Container) =>
+    ports.some(({ containerPort }) => containerPort === natsPort);
+  const first = await find(isWorker, signal).catch(unlessForbidden);
+  if (!first) return undefined;
+  const inTurn = createTurns(1);
+  return {
+    namespace,
+    settings: Object.fromEntries((first.container.env ?? []).map(({ name, value }) => [name, value])),
+    async forwardNats(log, lasting) {
+      if (!(await find(hasNats))) return undefined;
+      const findPod = async () => (await find(hasNats))?.pod;
+      return `nats://127.0.0.1:${await forwardPort(findPod, natsPort, { log, signal: lasting })}`;
+    },
+    // One that has begun is not ended: without its kubectl it would go on in the pod, beside the next.
+    foresee: (asked, wanted) =>
+      inTurn(async () => {
+        const { pod, container } = (await find(isWorker)) ?? first;
+        const [args, input] =
+          'object' in asked
+            ? [['--namespace', asked.key.namespace, '--file', '-'], JSON.stringify(asked.object)]
+            : [['--delete', formatKey(asked)], ''];
+        try {
+          return (
+            JSON.parse(await execIn(pod, container.name, ['quorate', 'plan', '--json', ...args], input)) as [
+              Foreseen,
+            ]
+          )[0];
+        } catch (error) {
+          const said = (error as { stderr?: string }).stderr?.split('\n')[0] || messageOf(error);
+          throw new QuorateError(
+            /forbidden.*pods\/exec/i.test(said) ? 'KUBE_FORBIDDEN' : 'PLAN_UNFORESEEN',
+            said,
+          );
+        }
+      }, wanted),
+  };
+}
+
+const isRunning = ({ metadata, status }: KubeObject): boolean =>
+  metadata.deletionTimestamp === undefined && (status as { phase?: string } | undefined)?.phase === 'Running';
