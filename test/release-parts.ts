@@ -18,6 +18,10 @@ export const simulationTests = globSync('libs/**/histories.test.ts').sort();
 /** Two cores do not carry all engines at once. */
 const upgradeBatches = ['kafka,mysql,zookeeper,mongodb,redis,postgres', 'cassandra,etcd,nats,app'];
 
+const nodeBatches = ['postgres,redis,etcd,nats,app', 'mysql,mongodb,zookeeper', 'kafka', 'cassandra'];
+
+const onFourNodes = ['test/kubernetes/four-nodes.sh', KUBE_NODES, '--chart-defaults'];
+
 /** `npm run test:release`: all that the gate leaves out. Each part stands alone. */
 export const releaseParts: Part[] = [
   {
@@ -39,6 +43,23 @@ export const releaseParts: Part[] = [
         commit,
       ]),
     ),
+  },
+  {
+    name: 'nodes',
+    about:
+      "power loss, partition, drain and deletion of nodes under each engine; the loss of Quorate's node, replicated",
+    commands: [
+      ...['local', 'network'].flatMap((storage) =>
+        nodeBatches.map((engines) => [
+          'env',
+          `STORAGE=${storage}`,
+          `LIFE=${engines}`,
+          ...onFourNodes,
+          'node-failures',
+        ]),
+      ),
+      [...onFourNodes, '--set', 'size=replicated', 'standby'],
+    ],
   },
   {
     name: 'versions',

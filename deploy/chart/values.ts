@@ -121,6 +121,15 @@ export const values = z.strictObject({
   operator: group('The one process of the size `small`.', {
     resources: resources({ cpu: '100m', memory: '160Mi' }, { cpu: '2', memory: '768Mi' }),
   }),
+  standby: group(
+    'A second operator on another node, which takes over when the main pods fail (docs/high-availability.md). It has the resources of `operator`, `nats` and `redis`.',
+    {
+      enabled: z
+        .boolean()
+        .default(true)
+        .describe('Whether to run it. The size `replicated` with a NATS and a Redis of yours has none.'),
+    },
+  ),
   watcher: group('Watcher: Kubernetes → events. Of the size `replicated`.', {
     replicas: replicas.describe(
       'Pods. Two do the same work at once, and NATS keeps one copy: none waits for the other to fail.',

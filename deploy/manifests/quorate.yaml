@@ -76,6 +76,32 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: quorate-standby
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: standby
+    app.kubernetes.io/version: "0.2.0"
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: standby
+      app.kubernetes.io/instance: quorate
+      app.kubernetes.io/name: quorate
+  policyTypes: [Egress]
+  egress:
+    # The members of the database clusters. Each database has ports of its own.
+    - to:
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels:
+              app.kubernetes.io/managed-by: quorate
+---
+# Source: quorate/templates/network-policies.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
   name: quorate-worker
   namespace: quorate
   labels:
@@ -125,6 +151,19 @@ spec:
               app.kubernetes.io/part-of: quorate-services
       ports:
         - port: 4222
+---
+# Source: quorate/templates/standby.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: quorate-standby
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: standby
+    app.kubernetes.io/version: "0.2.0"
+automountServiceAccountToken: false
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: v1
@@ -459,8 +498,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -470,7 +509,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -533,9 +573,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -612,6 +653,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -1258,8 +1373,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -1269,7 +1384,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -1313,6 +1429,12 @@ spec:
                   description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
+                replaceAfter:
+                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
+                    if absent. With "never", not even a member whose node is deleted is replaced without a
+                    request.
+                  type: string
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -1330,9 +1452,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -1409,6 +1532,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -1771,6 +1968,12 @@ spec:
                   description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
+                replaceAfter:
+                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
+                    if absent. With "never", not even a member whose node is deleted is replaced without a
+                    request.
+                  type: string
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -1991,8 +2194,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -2002,7 +2205,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -2094,10 +2298,11 @@ spec:
                           False names the fields that running members were not made with. Degraded: something
                           hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating,
                           ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed,
-                          CertificateExpiring or CertificateMissing). VersionSupported: False if the version
-                          is end of life. Returned: it began with the data of a deleted cluster of its name.
-                          Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded,
-                          AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing)."
+                          CertificateExpiring or CertificateMissing). SurvivesNodeLoss, SurvivesZoneLoss:
+                          False names the node or zone whose loss would stop it. VersionSupported: False if
+                          the version is end of life. Returned: it began with the data of a deleted cluster of
+                          its name. Blocked: Quorate cannot or will not go on (a rule of its own, or
+                          QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing)."
                       status:
                         type: string
                         enum:
@@ -2200,6 +2405,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -2571,8 +2850,8 @@ spec:
                           properties: {}
                           x-kubernetes-preserve-unknown-fields: true
                         antiAffinity:
-                          description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                            name.
+                          description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                            Without it, members only prefer different nodes and zones.
                           type: boolean
                         tolerations:
                           description: Tolerations of the member pods, as in a pod.
@@ -2582,7 +2861,8 @@ spec:
                             properties: {}
                             x-kubernetes-preserve-unknown-fields: true
                         topologySpreadConstraints:
-                          description: How the member pods are spread, e.g. over zones, as in a pod.
+                          description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                            zones.
                           type: array
                           items:
                             type: object
@@ -2930,8 +3210,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -2941,7 +3221,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -2985,6 +3266,12 @@ spec:
                   description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
+                replaceAfter:
+                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
+                    if absent. With "never", not even a member whose node is deleted is replaced without a
+                    request.
+                  type: string
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -3002,9 +3289,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -3081,6 +3369,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -3441,8 +3803,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -3452,7 +3814,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -3496,6 +3859,12 @@ spec:
                   description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
+                replaceAfter:
+                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
+                    if absent. With "never", not even a member whose node is deleted is replaced without a
+                    request.
+                  type: string
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -3513,9 +3882,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -3592,6 +3962,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -4444,8 +4888,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -4455,7 +4899,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -4499,6 +4944,12 @@ spec:
                   description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
+                replaceAfter:
+                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
+                    if absent. With "never", not even a member whose node is deleted is replaced without a
+                    request.
+                  type: string
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -4517,9 +4968,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -4596,6 +5048,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -5030,8 +5556,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -5041,7 +5567,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -5085,6 +5612,12 @@ spec:
                   description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
+                replaceAfter:
+                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
+                    if absent. With "never", not even a member whose node is deleted is replaced without a
+                    request.
+                  type: string
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -5102,9 +5635,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -5181,6 +5715,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -5541,8 +6149,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -5552,7 +6160,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -5596,6 +6205,12 @@ spec:
                   description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
+                replaceAfter:
+                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
+                    if absent. With "never", not even a member whose node is deleted is replaced without a
+                    request.
+                  type: string
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -5613,9 +6228,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -5692,6 +6308,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -6181,8 +6871,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -6192,7 +6882,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -6236,6 +6927,12 @@ spec:
                   description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
+                replaceAfter:
+                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
+                    if absent. With "never", not even a member whose node is deleted is replaced without a
+                    request.
+                  type: string
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -6253,9 +6950,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -6332,6 +7030,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -7137,8 +7909,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -7148,7 +7920,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -7192,6 +7965,12 @@ spec:
                   description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
+                replaceAfter:
+                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
+                    if absent. With "never", not even a member whose node is deleted is replaced without a
+                    request.
+                  type: string
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -7209,9 +7988,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -7288,6 +8068,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer
@@ -7403,6 +8257,10 @@ rules:
     resources: [customresourcedefinitions]
     resourceNames: [etcdclusters.etcd.database.coreos.com, redises.quorate.io, postgreses.quorate.io, mysqlclusters.mysql.oracle.com, mongodbs.quorate.io, zookeepers.quorate.io, kafkas.quorate.io, cassandras.quorate.io, nats.quorate.io, apps.quorate.io, backups.quorate.io, restores.quorate.io, etcdbackups.etcd.database.coreos.com, etcdrestores.etcd.database.coreos.com, mysqlbackups.mysql.oracle.com, mysqlbackupschedules.mysql.oracle.com, mysqlrestores.mysql.oracle.com, presets.quorate.io, upgrades.quorate.io]
     verbs: [get]
+  # To begin a switchover when a node is cordoned.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list, watch]
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7485,9 +8343,13 @@ rules:
   - apiGroups: [metrics.k8s.io]
     resources: [pods]
     verbs: [list]
-  # To tell a member that is down from one whose node is.
+  # To know the zones of members, and which nodes are cordoned or lost.
   - apiGroups: [""]
     resources: [nodes]
+    verbs: [get, list]
+  # To find the node of a local volume.
+  - apiGroups: [""]
+    resources: [persistentvolumes]
     verbs: [get]
 ---
 # Source: quorate/templates/observer.yaml
@@ -7508,6 +8370,9 @@ subjects:
   - kind: ServiceAccount
     name: quorate-worker
     namespace: quorate
+  - kind: ServiceAccount
+    name: quorate-standby
+    namespace: quorate
 ---
 # Source: quorate/templates/watcher.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7527,6 +8392,9 @@ subjects:
   - kind: ServiceAccount
     name: quorate-worker
     namespace: quorate
+  - kind: ServiceAccount
+    name: quorate-standby
+    namespace: quorate
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -7545,6 +8413,53 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: quorate-worker
+    namespace: quorate
+  - kind: ServiceAccount
+    name: quorate-standby
+    namespace: quorate
+---
+# Source: quorate/templates/standby.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: quorate-quorate-leader
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: leader
+    app.kubernetes.io/version: "0.2.0"
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [quorate-leader]
+    verbs: [get, patch]
+  # In case somebody deletes it.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [create]
+---
+# Source: quorate/templates/standby.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: quorate-quorate-leader
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: leader
+    app.kubernetes.io/version: "0.2.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: quorate-quorate-leader
+subjects:
+  - kind: ServiceAccount
+    name: quorate-worker
+    namespace: quorate
+  - kind: ServiceAccount
+    name: quorate-standby
     namespace: quorate
 ---
 # Source: quorate/templates/nats.yaml
@@ -7570,6 +8485,291 @@ spec:
       port: 4222
       targetPort: nats
       protocol: TCP
+---
+# Source: quorate/templates/standby.yaml
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: quorate-standby
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: standby
+    app.kubernetes.io/version: "0.2.0"
+spec:
+  replicas: 1
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: quorate
+      app.kubernetes.io/instance: quorate
+      app.kubernetes.io/component: standby
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: quorate
+        app.kubernetes.io/instance: quorate
+        app.kubernetes.io/component: standby
+        app.kubernetes.io/version: "0.2.0"
+        app.kubernetes.io/part-of: quorate-services
+      annotations:
+        kubectl.kubernetes.io/default-container: operator
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "true"
+        checksum/config: 0ca614ba0efa308302b14f85b8082fe846b494ae3ad4df5ccb5b78272688b070
+    spec:
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        runAsGroup: 65532
+        fsGroup: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      enableServiceLinks: false
+      serviceAccountName: quorate-standby
+      automountServiceAccountToken: true
+      affinity:
+        # Preferred, so that one node is enough. The scheduler also keeps those pods away from this one.
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: quorate
+                    app.kubernetes.io/instance: quorate
+                  matchExpressions:
+                    - key: app.kubernetes.io/component
+                      operator: In
+                      values: [operator, nats, redis]
+            - weight: 50
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: quorate
+                    app.kubernetes.io/instance: quorate
+                  matchExpressions:
+                    - key: app.kubernetes.io/component
+                      operator: In
+                      values: [operator, nats, redis]
+      containers:
+        - name: operator
+          image: "quorate:0.2.0"
+          imagePullPolicy: IfNotPresent
+          command: [node, --max-semi-space-size=4, /app/services/operator/main.ts]
+          env:
+            - { name: NODE_COMPILE_CACHE, value: /app/compiled }
+            - { name: NODE_COMPILE_CACHE_PORTABLE, value: "1" }
+            - { name: MALLOC_ARENA_MAX, value: "1" }
+            - name: QUORATE_KUBE
+              value: "local"
+            - name: QUORATE_KUBE_REQUESTS_PER_SECOND
+              value: "200"
+            - name: QUORATE_KUBE_BURST
+              value: "400"
+            - name: LOG_LEVEL
+              value: info
+            - name: QUORATE_HTTP_PORT
+              value: "8080"
+            - name: NATS_URL
+              value: "nats://127.0.0.1:4222"
+            - name: REDIS_URL
+              value: "redis://127.0.0.1:6379"
+            - name: QUORATE_LEASE
+              value: quorate/quorate-leader
+            - name: QUORATE_LEASE_ROLE
+              value: standby
+            - name: QUORATE_LEASE_NEEDS
+              value: "127.0.0.1:4222,127.0.0.1:6379"
+            - name: QUORATE_MAIN_NATS_URL
+              value: nats://quorate-nats:4222
+            - name: QUORATE_CONCURRENCY
+              value: "20"
+            - name: QUORATE_USAGE_MS
+              value: "900000"
+            - name: QUORATE_IMAGE
+              value: "quorate:0.2.0"
+            - name: QUORATE_CLUSTER_WIDE
+              value: all
+          ports:
+            - name: http
+              containerPort: 8080
+              protocol: TCP
+          # On a busy node a service may take a minute to begin; to end it before would begin that anew.
+          startupProbe:
+            httpGet:
+              path: /livez
+              port: http
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 60
+          livenessProbe:
+            httpGet:
+              path: /livez
+              port: http
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet:
+              path: /readyz
+              port: http
+            periodSeconds: 10
+            timeoutSeconds: 3
+          resources:
+            limits:
+              cpu: "2"
+              memory: 768Mi
+            requests:
+              cpu: 100m
+              memory: 160Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          terminationMessagePolicy: FallbackToLogsOnError
+        - name: nats
+          image: "docker.io/library/nats:2.14.5-alpine"
+          imagePullPolicy: IfNotPresent
+          command:
+            - nats-server
+            - --config
+            - /etc/nats/nats.conf
+          ports:
+            - name: nats
+              containerPort: 4222
+              protocol: TCP
+            - name: health
+              containerPort: 8222
+              protocol: TCP
+          # What it has stored may take long to read. To end it meanwhile would begin that anew.
+          startupProbe:
+            httpGet:
+              path: /healthz
+              port: health
+            periodSeconds: 2
+            timeoutSeconds: 3
+            failureThreshold: 900
+          livenessProbe:
+            httpGet:
+              path: /healthz?js-enabled-only=true
+              port: health
+            periodSeconds: 10
+            timeoutSeconds: 3
+            failureThreshold: 12
+          readinessProbe:
+            httpGet:
+              path: /healthz
+              port: health
+            periodSeconds: 10
+            timeoutSeconds: 3
+            failureThreshold: 3
+          lifecycle:
+            # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+            preStop:
+              exec:
+                command: [sleep, "3"]
+          resources:
+            limits:
+              cpu: "1"
+              memory: 512Mi
+            requests:
+              cpu: 50m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - name: nats-scratch
+              mountPath: /data
+            - name: nats-config
+              mountPath: /etc/nats
+              readOnly: true
+            - name: nats-no-token
+              mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              readOnly: true
+        - name: redis
+          image: "docker.io/library/redis:7.2.16-alpine"
+          imagePullPolicy: IfNotPresent
+          command:
+            - redis-server
+            - --dir
+            - /data
+            - --appendonly
+            - "yes"
+            - --save
+            - ""
+            - --maxmemory-policy
+            - noeviction
+            - --hz
+            - "1"
+            - --protected-mode
+            - "yes"
+          ports:
+            - name: redis
+              containerPort: 6379
+              protocol: TCP
+          # What it has stored may take long to read. To end it meanwhile would begin that anew.
+          startupProbe:
+            tcpSocket:
+              port: redis
+            periodSeconds: 2
+            timeoutSeconds: 3
+            failureThreshold: 900
+          livenessProbe:
+            tcpSocket:
+              port: redis
+            periodSeconds: 10
+            timeoutSeconds: 3
+            failureThreshold: 12
+          readinessProbe:
+            tcpSocket:
+              port: redis
+            periodSeconds: 10
+            timeoutSeconds: 3
+            failureThreshold: 3
+          lifecycle:
+            # All containers are asked to end at once. The last passes of the operator still have to be recorded.
+            preStop:
+              exec:
+                command: [sleep, "3"]
+          resources:
+            limits:
+              cpu: "1"
+              memory: 256Mi
+            requests:
+              cpu: 50m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - name: redis-scratch
+              mountPath: /data
+            - name: redis-no-token
+              mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+              readOnly: true
+      volumes:
+        - name: nats-scratch
+          emptyDir: {}
+        - name: nats-no-token
+          emptyDir: {}
+        - name: nats-config
+          configMap:
+            name: quorate-nats
+        - name: redis-scratch
+          emptyDir: {}
+        - name: redis-no-token
+          emptyDir: {}
 ---
 # Source: quorate/templates/operator.yaml
 # Not a Deployment, which may begin a pod before the last has ended: two servers must never write to one claim.
@@ -7681,6 +8881,12 @@ spec:
               value: "nats://127.0.0.1:4222"
             - name: REDIS_URL
               value: "redis://127.0.0.1:6379"
+            - name: QUORATE_LEASE
+              value: quorate/quorate-leader
+            - name: QUORATE_LEASE_ROLE
+              value: main
+            - name: QUORATE_LEASE_NEEDS
+              value: "127.0.0.1:4222,127.0.0.1:6379"
             - name: QUORATE_CONCURRENCY
               value: "20"
             - name: QUORATE_USAGE_MS
@@ -7867,3 +9073,14 @@ spec:
           emptyDir: {}
         - name: redis-no-token
           emptyDir: {}
+---
+# Source: quorate/templates/standby.yaml
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata:
+  name: quorate-leader
+  namespace: quorate
+  labels:
+    app.kubernetes.io/name: quorate
+    app.kubernetes.io/instance: quorate
+    app.kubernetes.io/component: standby

@@ -12,6 +12,9 @@ const refusedRedelivery = { baseMs: 200, capMs: 30_000 };
 /** Acknowledgements wait so long for others, since one write for many costs hardly more than one for each. */
 const acknowledgeAfterMs = 50;
 
+/** On a message that a standby has handled already, and has copied here as history. */
+export const copiedHeader = 'Quorate-Copied';
+
 export interface Handling extends Omit<Durable, 'prefetch'> {
   /** How many messages this process handles at once, and how many it has ready beside them. */
   concurrency: number;
@@ -49,7 +52,7 @@ export async function handleMessages(
     // The number of a message in a stream that was lost may be another message's in the new one.
     const isOfThisStream = () => generation === connection.generation();
     try {
-      await handle(message);
+      if (!message.headers?.has(copiedHeader)) await handle(message);
       handled.push(() => isOfThisStream() && message.ack());
       acknowledging ??= setTimeout(acknowledge, acknowledgeAfterMs);
       failures.handled(message);

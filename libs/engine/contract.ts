@@ -78,6 +78,8 @@ export interface Look<Facts = unknown> {
   answers(facts: Facts): Record<string, { address: string; answer: unknown }> | undefined;
   /** What the member there says now, as it stands in facts. It may reject where there is no answer. */
   ask(address: string, signal: AbortSignal): Promise<unknown>;
+  /** The members whose failure only Quorate can mend, e.g. a primary that nobody else would replace. They are asked more often. */
+  critical?(facts: Facts): string[];
   /** Whether these facts are of something that people edit and that no event tells of, e.g. a Secret. Then passes read it again. */
   isUnwatched?(facts: Facts): boolean;
 }

@@ -13,6 +13,8 @@ import { replay } from './replay.ts';
 export interface Sight {
   /** By the member's name, where it answers and a digest of what it said. */
   members: Record<string, { address: string; said: string }>;
+  /** Those of them that are asked more often. */
+  critical?: string[] | undefined;
 }
 
 /** In milliseconds. Whatever a plan waits for is over by then. */
@@ -34,7 +36,8 @@ export function sightOf(engine: Engine, decision: Decision): Sight | undefined {
   const members = Object.entries(answers).map(
     ([name, { address, answer }]) => [name, { address, said: digest(answer) }] as const,
   );
-  return { members: Object.fromEntries(members) };
+  const critical = engine.look.critical?.(facts) ?? [];
+  return { members: Object.fromEntries(members), ...(critical.length > 0 && { critical }) };
 }
 
 /**

@@ -6,6 +6,8 @@ import type { Labels } from './path.ts';
 export interface DeletePreconditions {
   uid: string;
   resourceVersion?: string;
+  /** No precondition: as `kubectl delete --force`. */
+  force?: true;
 }
 
 export interface Listed {

@@ -119,7 +119,8 @@ export function createMemoryKube({
       if (!present) return 'gone';
       checkPreconditions(present, preconditions);
       writes.push(`delete ${type.kind} ${name}`);
-      if (ending.some(({ plural }) => plural === type.plural)) present.metadata.deletionTimestamp ??= time();
+      const isEnding = !preconditions.force && ending.some(({ plural }) => plural === type.plural);
+      if (isEnding) present.metadata.deletionTimestamp ??= time();
       else objects.delete(pathOf(type, namespace, name));
       return 'deleted';
     },

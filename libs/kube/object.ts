@@ -96,6 +96,14 @@ export const resourceTypes = {
   event: { group: '', version: 'v1', kind: 'Event', plural: 'events', namespaced: true },
   namespace: { group: '', version: 'v1', kind: 'Namespace', plural: 'namespaces', namespaced: false },
   node: { group: '', version: 'v1', kind: 'Node', plural: 'nodes', namespaced: false },
+  volume: {
+    group: '',
+    version: 'v1',
+    kind: 'PersistentVolume',
+    plural: 'persistentvolumes',
+    namespaced: false,
+  },
+  lease: { group: 'coordination.k8s.io', version: 'v1', kind: 'Lease', plural: 'leases', namespaced: true },
   customResourceDefinition: {
     group: 'apiextensions.k8s.io',
     version: 'v1',

@@ -1,6 +1,7 @@
 import type { Condition } from '../engine/contract.ts';
 import { accessCauses } from './access.ts';
 import { type Hindrance, isKept, type NodeFact, type PodFact } from './facts/facts.ts';
+import { hostOf, nodeOf } from './nodes/state.ts';
 import { certificateCauses } from './tls.ts';
 import type { World } from './world.ts';
 
@@ -21,6 +22,7 @@ export interface Cause {
 /** The most telling first: what comes later often follows from what comes before. */
 const precedence = [
   'NodeNotReady',
+  'VolumeNodeUnavailable',
   'PodTerminating',
   'ClaimTerminating',
   'ClaimPending',
@@ -148,7 +150,7 @@ function podCause(world: World, pod: PodFact): Cause[] {
   if (!hindrance || pod.deleting || badNode(world, pod) !== undefined) return [];
   const { reason, sinceMs, runsSinceMs } = hindrance;
   if (runsSinceMs !== null && world.nowMs - runsSinceMs >= settledMs) return [];
-  const claim = claimCause(world, pod, hindrance);
+  const claim = claimCause(world, pod, hindrance) ?? volumeCause(world, pod, hindrance);
   if (claim) return [claim];
   const problem = `${problems[reason]}: ${plain(hindrance.words)}`;
   if (hindrance.lacksRoom)
@@ -197,6 +199,34 @@ function claimCause(
     problem: `its claim is ${claim.phase} (storage class: ${storageClass}), so it cannot be scheduled: ${plain(words)}`,
     action: `make that storage class, or a volume that fits, or correct ${world.template.paths.claim}`,
     sinceMs: Math.max(sinceMs, claim.createdAtMs),
+  };
+}
+
+/** A Pending pod whose local volume is on a node that takes no pods. Making room elsewhere would not help. */
+function volumeCause(world: World, pod: PodFact, { sinceMs }: Hindrance): Cause | undefined {
+  const { name, nodeName } = pod;
+  const [node, host] = [nodeOf(world, pod), hostOf(world, pod)];
+  if (nodeName !== null || node === undefined) return undefined;
+  const isUp = node?.ready && !node.outOfService;
+  if (isUp && !node.cordoned) return undefined;
+  const state = isUp
+    ? 'cordoned'
+    : node === null
+      ? 'deleted'
+      : node.outOfService
+        ? 'out of service'
+        : 'NotReady';
+  const { namespace } = world.cluster;
+  // Members that are numbered without gaps each have data of their own.
+  const otherwise = world.rules.isGapless
+    ? `to give up its data: kubectl delete pvc,pod ${name} -n ${namespace}`
+    : `to replace the member: quorate replace ${name} -n ${namespace}`;
+  return {
+    reason: 'VolumeNodeUnavailable',
+    object: name,
+    problem: `its local volume is on node ${host}, which is ${state}`,
+    action: `${isUp ? `kubectl uncordon ${host}` : 'bring the node back'}; or, ${otherwise}`,
+    sinceMs,
   };
 }
 

@@ -10,13 +10,14 @@ export interface Looking<Said> {
   ask(address: string, signal: AbortSignal): Promise<Said>;
   /** Whether an answer tells all that matters of its member. */
   isWell(said: Said): boolean;
+  /** The database elects nobody, so the leader in the notes is asked more often. */
+  watchesLeader?: true;
 }
 
 /**
- * Whether all members of a cluster at rest answer as they did. Of what a pass observes, only nodes are neither watched nor
- * asked, and those matter only where a pod is not ready.
+ * Whether all members of a cluster at rest answer as they did. All else that a pass observes is watched.
  */
-export const lookAt = <Said>({ port, ask, isWell }: Looking<Said>): Look<Facts<Said>> => ({
+export const lookAt = <Said>({ port, ask, isWell, watchesLeader }: Looking<Said>): Look<Facts<Said>> => ({
   answers({ pods, claims, services, budgets, password, binding, certificates, loaders, members }) {
     // What could not be read may have changed by then, and its event has had its pass.
     if (![claims, services, budgets, password, binding, certificates].every((read) => read?.ok !== false))
@@ -34,6 +35,10 @@ export const lookAt = <Said>({ port, ask, isWell }: Looking<Said>): Look<Facts<S
     return answers.length === pods.value.length ? Object.fromEntries(answers) : undefined;
   },
   ask,
+  critical({ resource }) {
+    const leader = resource?.notes.state === 'recorded' ? resource.notes.notes.leader : undefined;
+    return watchesLeader && leader && Object.keys(leader.followers).length > 0 ? [leader.name] : [];
+  },
   isUnwatched: ({ users, password }) =>
     (users?.ok === true && Object.keys(users.value).length > 0) ||
     (password?.ok === true && password.value?.isGiven === true),

@@ -1,15 +1,19 @@
 import { type Answer, labelsOf, type ObserveContext } from '../engine/contract.ts';
-import { describeError } from '../errors/catalogue.ts';
 import { type KubeObject, labels, type ResourceType, resourceTypes } from '../kube/object.ts';
+import { answer } from './answer.ts';
 import { readBinding } from './binding.ts';
-import { type Facts, isFinished, type NodeFact, type OwnedFact, type PodFact } from './facts/facts.ts';
-import { claimFact, nodeFact, resourceFact, serviceFact, shapedFact } from './facts/objects.ts';
+import { type Facts, isFinished, type OwnedFact, type PodFact } from './facts/facts.ts';
+import { claimFact, resourceFact, serviceFact, shapedFact } from './facts/objects.ts';
 import { podFact } from './facts/pod.ts';
 import { memberName, memberNumber } from './names.ts';
+import { observeNodes } from './nodes/observe.ts';
 import type { Notes, NotesFact } from './notes.ts';
 import { budgetShape } from './objects/budget.ts';
 import { ownerOf } from './objects/owned.ts';
 import type { Rules } from './rules.ts';
+import { askUnlessSilent } from './silence.ts';
+
+export { answer };
 
 /** How members are asked, and what is to be known of their answers. */
 export interface Questions<Said> {
@@ -73,31 +77,17 @@ export async function observe<Said>(
     ...([rules, context, resourceTypes.claim, claimFact, labelledClaims, claimNames] as const),
   );
   const members = { ...answers, ...(await ask(factsIn(pods).filter(({ name }) => !(name in answers)))) };
-  const isDoubtful = (pod: PodFact) => {
-    const said = members[pod.name];
-    return !pod.ready || said === undefined || !questions.isAnswer(said);
-  };
   return {
     namespace: key.namespace,
     name: key.name,
     resource: ofResource,
     ...{ pods, claims, services, budgets, binding, members },
     ...(formerPods && { formerPods }),
-    nodes: await nodesOf(context, factsIn(pods).filter(isDoubtful)),
+    ...(await observeNodes(context, factsIn(pods))),
   };
 }
 
 const factsIn = <Fact>(facts: Answer<Fact[]>): Fact[] => (facts.ok ? facts.value : []);
-
-/** What was asked for, or why there was no answer. It never rejects. */
-export async function answer<Value>(ask: () => Promise<Value>): Promise<Answer<Value>> {
-  try {
-    return { ok: true, value: await ask() };
-  } catch (error) {
-    const { code, message } = describeError(error);
-    return { ok: false, code, error: message };
-  }
-}
 
 type ToFact<Fact> = (rules: Rules, object: KubeObject) => Fact;
 
@@ -191,25 +181,15 @@ function withUnlabelled<Fact extends OwnedFact>(
 
 /** What the members in these pods say, by their names. */
 async function askAll<Said>(
-  { ask }: Questions<Said>,
+  { ask, isAnswer }: Questions<Said>,
   context: ObserveContext,
   pods: PodFact[],
 ): Promise<Record<string, Said>> {
   const answers = pods.map(async (pod) => {
-    const { name, ip, tls } = pod;
-    return ip === null || isFinished(pod)
-      ? []
-      : [[name, await ask({ name, ip, ...(tls && { tls }) }, context)] as const];
+    const { name, uid, ip, tls } = pod;
+    if (ip === null || isFinished(pod)) return [];
+    const question = () => ask({ name, ip, ...(tls && { tls }) }, context);
+    return [[name, await askUnlessSilent(`${uid} ${ip}`, question, isAnswer)] as const];
   });
   return Object.fromEntries((await Promise.all(answers)).flat());
-}
-
-/** The nodes of pods that are not well. Where they may not be read, what they do to the pods is not known. */
-async function nodesOf({ kube, signal }: ObserveContext, doubtful: PodFact[]): Promise<Facts['nodes']> {
-  const names = [...new Set(doubtful.flatMap((pod) => pod.nodeName ?? []))].sort();
-  const nodes = names.map(async (name): Promise<[string, Answer<NodeFact | null>]> => {
-    const node = () => kube.get(resourceTypes.node, undefined, name, signal);
-    return [name, await answer(async () => (await node().then((found) => found && nodeFact(found))) ?? null)];
-  });
-  return Object.fromEntries(await Promise.all(nodes));
 }

@@ -5,6 +5,8 @@ import { bindingSecretName } from './binding.ts';
 import { type Cause, degraded } from './causes.ts';
 import type { Facts } from './facts/facts.ts';
 import { endAside } from './keep-until.ts';
+import { replacementsIn, type WhyIrreplaceable } from './nodes/replace.ts';
+import { drainable, enoughServe, placementOf, type Survives, survivalConditions } from './nodes/survival.ts';
 import { isOpen } from './notes.ts';
 import { mendClaims, returned, withNotes } from './outliving.ts';
 import type { Rules } from './rules.ts';
@@ -26,6 +28,10 @@ export interface Operation<Spec, Said, Where extends World<Spec, Said> = World<S
   status?(world: Where, reason: string, decided: Decided): ClusterStatus;
   /** What the database itself complains of, the most telling first. */
   causes?(world: Where): Cause[];
+  /** If absent, it survives while as many members serve as its rules need. */
+  survives?: Survives<Where>;
+  /** If absent, no member is ever replaced for its node. */
+  whyIrreplaceable?: WhyIrreplaceable<Where>;
 }
 
 /** How often Secrets that may change are looked at while all else rests, in milliseconds. */
@@ -57,12 +63,19 @@ export const planBy =
     }
     // A cluster is deleted because its resource is, never because its spec is missing.
     if (spec === undefined) throw new Error('the resource exists, but there is no spec to plan for');
-    const { rules, see, runbook, status = statusOf, causes } = operation;
+    const { rules, see, runbook, status = statusOf, causes, survives = enoughServe } = operation;
     const seen = worldOf(rules, spec, facts, facts.resource, nowMs);
-    const world = see ? see(seen) : (seen as Where);
-    const [reason, found] = classify(runbook, world);
+    const understood = see ? see(seen) : (seen as Where);
+    const world = { ...understood, drainable: drainable(understood, survives) };
+    const replaced = replacementsIn(world, operation.whyIrreplaceable);
+    const [reason, found] = replaced.decided
+      ? ['MemberReplaced', replaced.decided]
+      : classify(runbook, world);
     const decided = withBackup(world, found);
-    const { condition, requeueAfterMs = Number.POSITIVE_INFINITY } = degraded(world, causes?.(world));
+    const { condition, requeueAfterMs = Number.POSITIVE_INFINITY } = degraded(world, [
+      ...(causes?.(world) ?? []),
+      ...replaced.causes,
+    ]);
     // What a restore has replaced may be the last good copy until the cluster has formed again.
     const isFormed = isOpen(seen.notes) && !facts.resource.replacement;
     const aside = isFormed ? endAside(facts, nowMs) : { steps: [], dueMs: Number.POSITIVE_INFINITY };
@@ -71,6 +84,7 @@ export const planBy =
     const secretsDueMs = isRead ? secretsReadMs : Number.POSITIVE_INFINITY;
     const soon = Math.min(
       ...[decided.requeueAfterMs ?? Number.POSITIVE_INFINITY, requeueAfterMs, aside.dueMs, secretsDueMs],
+      replaced.dueMs,
     );
     const { steps: own = [] } = decided;
     // Notes are written on claims as they were seen, with all else that these say: so nothing may change them before.
@@ -79,7 +93,7 @@ export const planBy =
     const ofClaims = mendClaims(seen).filter(({ subject }) => !noted.includes(subject ?? ''));
     const steps = world.template.paused
       ? own
-      : [...ofClaims, ...logSteps(seen), ...tellZones(seen), ...own, ...aside.steps];
+      : [...ofClaims, ...logSteps(seen), ...tellZones(seen), ...own, ...replaced.steps, ...aside.steps];
     const due = { ...decided, steps, ...(Number.isFinite(soon) && { requeueAfterMs: soon }) };
     const said = status(world, reason, decided);
     const isBound = facts.binding?.ok && ['current', 'outdated'].includes(facts.binding.value?.state ?? '');
@@ -87,12 +101,15 @@ export const planBy =
       ...[nextBackupMs(world), decided.dueAtMs].map((dueMs) => dueMs ?? Number.POSITIVE_INFINITY),
     );
     const versions = rules.versions?.(spec);
+    const placement = placementOf(world, survives);
     const whole = {
       ...said,
+      placement,
       ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
       conditions: [
         ...said.conditions,
         condition,
+        ...survivalConditions(world, placement),
         ...returned(seen),
         ...backedUp(world),
         ...continuouslyKept(seen),

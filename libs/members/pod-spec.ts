@@ -42,13 +42,15 @@ export function podSpec(otherLabels: string[] = []) {
         .boolean()
         .optional()
         .describe(
-          'Never two members of this cluster on one node. Short for a required pod anti-affinity by host name.',
+          'Never two members of this cluster on one node. It adds a required pod anti-affinity by host name. Without it, members only prefer different nodes and zones.',
         ),
       tolerations: z.array(passedOn).optional().describe('Tolerations of the member pods, as in a pod.'),
       topologySpreadConstraints: z
         .array(passedOn)
         .optional()
-        .describe('How the member pods are spread, e.g. over zones, as in a pod.'),
+        .describe(
+          'How the member pods are spread, as in a pod. It replaces the default spreading over nodes and zones.',
+        ),
       priorityClassName: z.string().optional().describe('The priority class of the member pods.'),
       resources: passedOn.optional().describe('Requests and limits of each member, as in a container.'),
       env: variables('Environment of the members, as in a container.'),

@@ -96,6 +96,8 @@ export interface Template {
   claim?: ClaimSpec | undefined;
   /** How long claims stay when the cluster is deleted, e.g. "12h"; a day if absent. */
   keepAfterDelete?: string | undefined;
+  /** How long a member on a NotReady node is waited for, e.g. "1h" or "never", see nodes/replace.ts. */
+  replaceAfter?: string | undefined;
   /**
    * The database's own settings, as the text that a member finds in its variable `SETTINGS` whenever it starts, and where they
    * stand in the spec. A changed text reaches running members, see `takes`.
@@ -136,6 +138,8 @@ export interface Groups {
   wanted: string[];
   /** All groups, each with what its members have in place of what the template says. */
   own: Record<string, Partial<Pick<Template, 'pod' | 'claim'>>>;
+  /** Each group has a copy of the others' data, as racks do. So groups are kept apart, and not the members of one. */
+  areCopies?: true;
   /** Clients come to the members of this group alone. */
   forClients?: string;
 }

@@ -26,6 +26,14 @@ export const keepAfterDelete = duration
     'How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once. Applied again within that time, it has its data. A day if absent.',
   );
 
+export const replaceAfter = z
+  .string()
+  .regex(/^(never|[1-9][0-9]{0,5}[smhd])$/, 'a length of time, e.g. "1h", or "never"')
+  .optional()
+  .describe(
+    'How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes if absent. With "never", not even a member whose node is deleted is replaced without a request.',
+  );
+
 export const storage = z.object({
   size: quantity.default('10Gi').describe('How much each member has.'),
   class: z

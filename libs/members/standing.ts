@@ -147,13 +147,17 @@ function mendBinding(world: World): Step[] {
  */
 export type Least = number | Record<string, number>;
 
-const mendBudgets = (world: World, least: Least): Step[] =>
-  typeof least === 'number'
-    ? mendBudget(world, least)
-    : Object.entries(least).flatMap(([group, ofGroup]) => mendBudget(world, ofGroup, group));
+function mendBudgets(world: World, least: Least): Step[] {
+  const { drainable = [], pods } = world;
+  if (typeof least !== 'number')
+    return Object.entries(least).flatMap(([group, ofGroup]) => mendBudget(world, ofGroup, group));
+  return drainable.length > 0
+    ? mendBudget(world, pods.length - drainable.length, undefined, drainable)
+    : mendBudget(world, least);
+}
 
-function mendBudget(world: World, least: number, group?: string): Step[] {
-  const budget = disruptionBudget(world.rules, world.cluster, least, group);
+function mendBudget(world: World, least: number, group?: string, exempt?: string[]): Step[] {
+  const budget = disruptionBudget(world.rules, world.cluster, least, group, exempt);
   const { name } = budget.metadata;
   const present = named(world.budgets, name);
   if (!needsMending(present, budgetShape(budget))) return [];

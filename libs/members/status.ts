@@ -3,6 +3,7 @@ import type { ClusterStatus, Condition } from '../engine/contract.ts';
 import { observedStatus } from '../engine/status.ts';
 import type { PrinterColumn } from '../kube/definition.ts';
 import { roleServiceName } from './names.ts';
+import { placementSchema } from './nodes/survival.ts';
 import { neededOf, servesIn } from './serving.ts';
 import { specApplied } from './spec-applied.ts';
 import { type Decided, type World, wantedNames } from './world.ts';
@@ -10,7 +11,7 @@ import { type Decided, type World, wantedNames } from './world.ts';
 /** The status of all our own kinds, and how it is made. No text in it is empty: API servers before 1.21 take that for null. */
 
 const conditionTypes =
-  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster. VersionSupported: False if the version is end of life. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on.';
+  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would stop it. VersionSupported: False if the version is end of life. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on.';
 
 export const memberStatus = observedStatus(conditionTypes).extend({
   phase: z
@@ -24,6 +25,7 @@ export const memberStatus = observedStatus(conditionTypes).extend({
     })
     .optional()
     .describe('The members by name.'),
+  placement: placementSchema.optional(),
   readyMembers: z.number().int().optional().describe('How many members are ready.'),
   currentVersion: z.string().optional().describe('The version that all members have at least.'),
   targetVersion: z.string().optional().describe('The version being upgraded to; absent when none is.'),

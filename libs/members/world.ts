@@ -35,6 +35,8 @@ export interface World<Spec = any, Said = any> {
   budgets: ShapedFact<BudgetShape>[];
   /** The names of the members that members tell of. */
   listed: string[];
+  /** The members that the PDB does not cover, so that the drain of their node can end. */
+  drainable?: string[];
   nowMs: number;
 }
 

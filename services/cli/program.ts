@@ -10,6 +10,7 @@ import { addEvents } from './commands/events.ts';
 import { addNew } from './commands/new.ts';
 import { addPlan } from './commands/plan.ts';
 import { addRecover } from './commands/recover.ts';
+import { addReplace } from './commands/replace.ts';
 import { addReplay } from './commands/replay.ts';
 import { addStatus } from './commands/status.ts';
 import { addUi } from './commands/ui.ts';
@@ -41,6 +42,7 @@ export function createProgram(isPlugin = false): Command {
   addPlan(program);
   addApply(program);
   addUpgrade(program);
+  addReplace(program);
   addRecover(program);
   addReplay(program);
   addCrd(program);

@@ -4,6 +4,7 @@ import type { Check } from '../../libs/service/health.ts';
 import type { Service } from '../../libs/service/run.ts';
 import { observerService } from '../observer/service.ts';
 import { watcherService } from '../watcher/service.ts';
+import type { Term } from '../worker/election.ts';
 import { workerService } from '../worker/service.ts';
 import type { workerSettings } from '../worker/settings.ts';
 
@@ -11,10 +12,10 @@ import type { workerSettings } from '../worker/settings.ts';
  * The operator: watcher, worker and observer in one process. Each has its own connections, and they speak over the bus as
  * they do apart. It takes the settings of the worker, which include those of the other two. Where one fails, all end.
  */
-export function operatorService(engines: Engine[]): Service<typeof workerSettings> {
+export function operatorService(engines: Engine[], term?: Term): Service<typeof workerSettings> {
   const parts = {
     watcher: watcherService(engines),
-    worker: workerService(engines),
+    worker: workerService(engines, term),
     observer: observerService(engines),
   };
   return async ({ config: given, log, health, ...context }) => {
@@ -28,6 +29,10 @@ export function operatorService(engines: Engine[]): Service<typeof workerSetting
       };
       return run({ ...context, config, log: log.child({ part }), health: { ...health, ready } });
     });
-    await Promise.all(running);
+    await Promise.all(running).catch(async (error: unknown) => {
+      // The Lease may be released only when no part writes any more.
+      if (context.signal.aborted) await Promise.allSettled(running);
+      throw error;
+    });
   };
 }

@@ -6,7 +6,7 @@ import type { WatchableKube } from '../../libs/kube/client.ts';
 import { crdOf } from '../../libs/kube/crd.ts';
 import { type ResourceDefinition, resourceTypeOf } from '../../libs/kube/definition.ts';
 import { installCrds } from '../../libs/kube/install.ts';
-import type { KubeObject, ResourceType } from '../../libs/kube/object.ts';
+import { type KubeObject, type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import { pathOf } from '../../libs/kube/path.ts';
 import { backoffMs, nextTickMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
@@ -15,6 +15,7 @@ import type { Tracing } from '../../libs/service/tracing.ts';
 import { createDelivery } from './delivery.ts';
 import type { EventContext, WatchedKind } from './event.ts';
 import { createFollower, type Follower } from './follower.ts';
+import { followNodes } from './nodes.ts';
 
 /** What the watcher needs to know of an engine. */
 export interface WatchedEngine {
@@ -114,6 +115,8 @@ export async function runWatcher(options: WatcherOptions): Promise<void> {
   log.info({ kinds: kinds.map(({ type }) => type.plural), namespaces: kube.namespaces }, 'watching');
   // One that fails ends them all; each has ended before the caller closes what they use.
   const running = [...followers.map(followForEver), compareForEver()];
+  if (kinds.some(({ type }) => type.kind === resourceTypes.pod.kind))
+    running.push(followNodes({ kube, context, delivery, log, outage: outageOfOne(), signal }));
   await Promise.all(running.map((task) => task.catch((error) => stop.abort(error))));
   unsubscribe();
   if (!options.signal.aborted) throw stop.signal.reason;

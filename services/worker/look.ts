@@ -12,6 +12,7 @@ const noteSchema = z.object({
   by: z.string(),
   sight: z.object({
     members: z.record(z.string(), z.object({ address: z.string(), said: z.string() })),
+    critical: z.array(z.string()).optional(),
   }) satisfies z.ZodType<Sight>,
   /** When it is time for a pass, whatever a look would find. */
   passAtMs: z.number(),
@@ -21,6 +22,15 @@ const byline = ({ name, version: engineVersion }: Engine): string => `${version}
 
 /** However seldom a plan wants to be made again, members are looked at this often, in milliseconds. */
 const longestMs = 10_000;
+
+/** So often critical members are looked at, in milliseconds. */
+const criticalMs = 2000;
+
+/** Looks remember nothing, so the clock tells which of the frequent ones asks all members. The window allows for a late one. */
+function dueIn({ members, critical }: Sight, nowMs: number): Sight {
+  if (!critical || nowMs % longestMs < 1.25 * criticalMs) return { members };
+  return { members: Object.fromEntries(Object.entries(members).filter(([name]) => critical.includes(name))) };
+}
 
 /** So often a cluster at rest gets a pass that goes by something unwatched, in milliseconds: as often as a pod hears of its Secrets. */
 const unwatchedMs = 60_000;
@@ -48,7 +58,7 @@ export function createLooks(options: {
       const leftMs = note.passAtMs - now();
       // More is left where a clock was set back, or the period is shorter than it was.
       if (leftMs <= 0 || leftMs > periodMs) return 'unknown';
-      const changed = await changedSince(engine, note.sight, signal);
+      const changed = await changedSince(engine, dueIn(note.sight, now()), signal);
       count(engine.name, changed.length === 0 ? 'same' : 'changed');
       return changed.length === 0 ? 'same' : { eventId: `look/${changed.join(',')}` };
     },
@@ -65,7 +75,7 @@ export function createLooks(options: {
       // Clusters that were all woken at once drift apart by this.
       const passAtMs = Math.min(dueAtMs, Math.round(now() + restMs * (0.75 + random() / 4)));
       const note: z.infer<typeof noteSchema> = { by: byline(engine), sight, passAtMs };
-      const look = { everyMs: Math.min(requeueAfterMs, longestMs), note };
+      const look = { everyMs: Math.min(requeueAfterMs, sight.critical ? criticalMs : longestMs), note };
       return { requeueAfterMs: Math.max(0, passAtMs - now()), look };
     },
   };

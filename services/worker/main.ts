@@ -1,6 +1,11 @@
 import { engines } from '../../libs/engines/index.ts';
 import { runService } from '../../libs/service/run.ts';
+import { whileLeased } from './leased.ts';
 import { workerService } from './service.ts';
 import { workerSettings } from './settings.ts';
 
-await runService('worker', workerSettings, workerService(engines));
+await runService(
+  'worker',
+  workerSettings,
+  whileLeased((term) => workerService(engines, term)),
+);

@@ -7,6 +7,7 @@ import type { Kube } from '../../libs/kube/kube.ts';
 import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import type { Labels } from '../../libs/kube/path.ts';
 import type { Tasks } from '../../libs/queue/tasks.ts';
+import type { Turn } from '../../libs/queue/turn.ts';
 import { nextTickMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 
@@ -23,6 +24,8 @@ export async function resync(options: {
   engines: Engine[];
   tasks: Tasks;
   periodMs: number;
+  /** Another queue has had the clusters meanwhile, so all are woken at the start. */
+  wakesAll?: boolean;
   log: Log;
   signal: AbortSignal;
 }): Promise<void> {
@@ -40,14 +43,18 @@ export async function resync(options: {
   }
   const listing = async (type: ResourceType, labels?: Labels) =>
     (await Promise.all((kube.namespaces ?? [undefined]).map((each) => listIn(each, type, labels)))).flat();
+  const wake = async (turn: Turn) => {
+    for (const { key, version } of await clustersOf(engines, listing)) {
+      if (turn === 'first') await tasks.wake(key, { eventId: `resync/${version}` });
+      else await tasks.ensure(key);
+    }
+  };
+  let { wakesAll = false } = options;
   while (!signal.aborted) {
     try {
-      await tasks.takeTurn('resync', periodMs, async (turn) => {
-        for (const { key, version } of await clustersOf(engines, listing)) {
-          if (turn === 'first') await tasks.wake(key, { eventId: `resync/${version}` });
-          else await tasks.ensure(key);
-        }
-      });
+      if (wakesAll) await wake('first');
+      wakesAll = false;
+      await tasks.takeTurn('resync', periodMs, wake);
     } catch (error) {
       // What is down is logged by whoever found it down; the turn is due again the next time.
       log.debug({ reason: messageOf(error) }, 'resync postponed');

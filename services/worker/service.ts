@@ -14,6 +14,7 @@ import { tellKubes } from '../../libs/service/metrics.ts';
 import { createOutage, shareOutage } from '../../libs/service/outage.ts';
 import type { Service } from '../../libs/service/run.ts';
 import { dispatch } from './dispatch.ts';
+import type { Term } from './election.ts';
 import { createLooks } from './look.ts';
 import { workerMetrics } from './metrics.ts';
 import { openOutbox } from './outbox.ts';
@@ -32,7 +33,7 @@ const finishPassMs = 15_000;
  * The worker: turns events into tasks, and tasks into passes. Any number may run; none keeps anything that
  * another could miss. Each kube has its own queue, connections and places for passes.
  */
-export function workerService(engines: Engine[]): Service<typeof workerSettings> {
+export function workerService(engines: Engine[], term?: Term): Service<typeof workerSettings> {
   return async ({ config, log, signal, health, metrics, tracing }) => {
     const { QUORATE_INSTANCE: instance, QUORATE_LOCK_MS: lockMs, QUORATE_RESYNC_MS: periodMs } = config;
     const kubes = kubesOf(config);
@@ -86,7 +87,10 @@ export function workerService(engines: Engine[]): Service<typeof workerSettings>
             stalledIntervalMs: Math.round(lockMs / 2),
             closeTimeoutMs: finishPassMs,
           },
-          (task, lock) => health.work(`the pass of ${kube.id}: ${task.key}`, () => pass(task, lock)),
+          (task, lock) =>
+            health.work(`the pass of ${kube.id}: ${task.key}`, () =>
+              pass(task, term ? AbortSignal.any([lock, term.lock.signal]) : lock),
+            ),
         ),
         (each) => each.close(),
       );
@@ -98,7 +102,15 @@ export function workerService(engines: Engine[]): Service<typeof workerSettings>
           ...{ bus, tasks, engines, kube: kube.id, stored: counts.event, tracing },
           ...{ log: kubeLog, signal: kubeSignal },
         }),
-        resync({ kube, engines, tasks, periodMs, log: kubeLog, signal: kubeSignal }),
+        resync({
+          kube,
+          engines,
+          tasks,
+          periodMs,
+          wakesAll: term?.isNew === true,
+          log: kubeLog,
+          signal: kubeSignal,
+        }),
         usage.everyMs > 0 &&
           sampleUsage({ kube, engines, bus, tasks, ...usage, log: kubeLog, signal: kubeSignal }),
       ]);

@@ -35,6 +35,41 @@ export const workerSettings = settings.extend({
     .describe(
       "Quorate's own image, which the pods of backups run; without it `quorate` in this version. The Helm chart names the one that the worker itself runs.",
     ),
+  QUORATE_LEASE: z
+    .string()
+    .regex(/^[a-z0-9-]+\/[a-z0-9.-]+$/, 'use <namespace>/<name>')
+    .optional()
+    .describe(
+      'The Lease that this process must hold to reconcile, as `<namespace>/<name>` (docs/high-availability.md). Without it, it always reconciles.',
+    ),
+  QUORATE_LEASE_ROLE: z
+    .enum(['main', 'shared', 'standby'])
+    .default('main')
+    .describe(
+      '`main` holds the Lease alone. `shared` holds it together with all workers of one Redis. `standby` takes it only when it has expired, and releases it when the others are back.',
+    ),
+  QUORATE_LEASE_MS: z.coerce
+    .number()
+    .int()
+    .min(1000)
+    .default(10_000)
+    .describe(
+      'How long after its last renewal another may take the Lease, in milliseconds. The same for all.',
+    ),
+  QUORATE_LEASE_NEEDS: z
+    .string()
+    .regex(/^[^:,]+:\d+(,[^:,]+:\d+)*$/, 'use <host>:<port>, with commas between')
+    .optional()
+    .transform((text) => text?.split(',') ?? [])
+    .describe(
+      'The Lease is held only while these servers accept connections: `<host>:<port>`, separated by commas.',
+    ),
+  QUORATE_MAIN_NATS_URL: z
+    .string()
+    .optional()
+    .describe(
+      'For a standby with a NATS of its own: where it moves its history before it releases the Lease.',
+    ),
   QUORATE_LOCK_MS: z.coerce
     .number()
     .int()

@@ -58,6 +58,8 @@ const alone: Record<'sandbox' | 'real', string[]> = {
     'operator-upgrade',
     'release-upgrade',
     'versions',
+    'node-failures',
+    'standby',
   ],
 };
 
@@ -82,7 +84,7 @@ const sandboxOnly = [
 ];
 
 /** They need images or an installation of their own. */
-const namedOnly = ['release-upgrade', 'versions'];
+const namedOnly = ['release-upgrade', 'versions', 'node-failures', 'standby'];
 
 async function runWanted(
   files: string[],

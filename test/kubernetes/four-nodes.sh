@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs end-to-end tests on a Kubernetes of four nodes that it starts on this machine, and stops it again:
-#   four-nodes.sh FOLDER --gate                    the smoke test, with the chart's defaults
+#   four-nodes.sh FOLDER --gate                    the smoke test and the loss of Quorate's node, with the chart's defaults
 #   four-nodes.sh FOLDER --current                 the same on today's versions of the databases
 #   four-nodes.sh FOLDER --from-release COMMIT     the upgrade from that release of Quorate
 #   four-nodes.sh FOLDER --chart-defaults NAME…    these test files, with the chart's defaults
@@ -13,6 +13,7 @@ shift
 APISERVER_FLAGS=$audit_flags "$kube/up.sh" >/dev/null
 took 'start'
 
+export KUBE_NODE_SCRIPT=$kube/node.sh
 nodes=()
 for n in $(seq "$NODES"); do nodes+=("'$kube/node.sh' run $n ctr -a '$KUBE_RUN/node$n/containerd.sock'"); done
 run_tests "$@"

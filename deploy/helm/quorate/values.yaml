@@ -71,6 +71,12 @@ operator:
       cpu: "2"
       memory: 768Mi
 
+# A second operator on another node, which takes over when the main pods fail
+# (docs/high-availability.md). It has the resources of `operator`, `nats` and `redis`.
+standby:
+  # Whether to run it. The size `replicated` with a NATS and a Redis of yours has none.
+  enabled: true
+
 # Watcher: Kubernetes → events. Of the size `replicated`.
 watcher:
   # Pods. Two do the same work at once, and NATS keeps one copy: none waits for the other to fail.

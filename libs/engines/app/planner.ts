@@ -3,4 +3,4 @@ import { appRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
 /** Raise the version with every change of what the runbook decides. */
-export const planner = plannerFor(appRules, 2, plan);
+export const planner = plannerFor(appRules, 3, plan);

@@ -56,6 +56,7 @@ test('whatever happens, no confirmed write is lost, and the ring has the members
             likeness.isWhole(names()) &&
             likeness.lets([app, ...(wanted.users ?? []).map(({ name }) => name)]),
           isRecoverable: likeness.isRecoverable,
+          hasAllData: likeness.hasAllData,
         };
       },
     },

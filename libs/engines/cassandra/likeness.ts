@@ -48,6 +48,8 @@ export interface CassandraLikeness extends FamiliarLikeness<CassandraSaid> {
   lets(users: string[]): boolean;
   /** All who have a place in the ring have their data on volumes that stay. */
   isRecoverable(): boolean;
+  /** Every confirmed write is on some volume. */
+  hasAllData(): boolean;
 }
 
 const parts = ['a', 'b', 'c', 'd', 'e', 'f'];
@@ -226,6 +228,10 @@ export function cassandraLikeness(
       joined().every(({ process }) => members.includes(process.name)),
     lets: (users) =>
       joined().every(({ data }) => isDeepStrictEqual(Object.keys(data.users ?? {}).sort(), users.toSorted())),
+    hasAllData: () =>
+      [...confirmed].every(([part, writes]) =>
+        [...writes].every((write) => kept().some((data) => data.parts[part]?.includes(write))),
+      ),
     isRecoverable: () =>
       ring.size > 0 && [...ring.keys()].every((id) => kept().some((data) => data.id === id)),
     start(process) {

@@ -4,7 +4,7 @@ import { clusterBackup } from '../../members/backup/spec.ts';
 import { duration } from '../../members/duration.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, storage } from '../../members/spec.ts';
+import { password, paused, preset, replaceAfter, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
@@ -72,6 +72,7 @@ const fields = z.object({
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
+  replaceAfter,
   paused,
 });
 

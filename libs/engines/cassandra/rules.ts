@@ -42,6 +42,7 @@ function template(spec: CassandraSpec): Template {
     groups: groupsOf(spec),
     password: { ...password, members: true },
     user: app,
+    replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
     ...claimFor(storage),
     tlsOption: 'tls=true',
@@ -58,7 +59,7 @@ function groupsOf({ racks, members, pod = {} }: CassandraSpec): Groups | undefin
     { pod: { ...pod, nodeSelector: { ...pod.nodeSelector, ...nodeSelector } } },
   ]);
   const wanted = Array.from({ length: members }, (_, index) => racks[index % racks.length]?.name ?? '');
-  return { wanted, own: Object.fromEntries(own) };
+  return { areCopies: true, wanted, own: Object.fromEntries(own) };
 }
 
 function process({

@@ -29,6 +29,7 @@ import { forming, versionProven } from '../../members/situations/voting.ts';
 import { standing } from '../../members/standing.ts';
 import { statusOf } from '../../members/status.ts';
 import { type Situation, wantedNames } from '../../members/world.ts';
+import { survives, whyIrreplaceable } from './nodes.ts';
 import type { CassandraSpec } from './resource.ts';
 import { numbersIn, ringOf, type World } from './ring.ts';
 import { cassandraRules } from './rules.ts';
@@ -91,6 +92,8 @@ const mostOfCopies = 2;
 /** Decides what to do for a cluster of Cassandra. Pure. */
 export const plan = planBy<CassandraSpec, CassandraSaid, World>({
   rules: cassandraRules,
+  survives,
+  whyIrreplaceable,
   see: (world) => ({ ...withTls(world), ring: ringOf(world) }),
   runbook,
   status: (world, reason, decided) => {

@@ -4,4 +4,4 @@ import { etcdRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
 /** Raise the version with every change of what the runbook decides. */
-export const planner = { ...plannerFor(etcdRules, 11, plan), margin };
+export const planner = { ...plannerFor(etcdRules, 12, plan), margin };

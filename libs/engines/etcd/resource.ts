@@ -5,7 +5,7 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { passedOn, podSpec, variables } from '../../members/pod-spec.ts';
-import { keepAfterDelete, paused, preset } from '../../members/spec.ts';
+import { keepAfterDelete, paused, preset, replaceAfter } from '../../members/spec.ts';
 import { memberStatus } from '../../members/status.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
@@ -95,6 +95,7 @@ const fields = z.object({
     .default(versions.etcd.default)
     .describe('The version of etcd, e.g. "3.6.14".'),
   preset,
+  replaceAfter,
   paused,
   backup: clusterBackup.optional(),
   storage: z
@@ -129,9 +130,9 @@ export const etcdSpec = fields.superRefine((spec, context) => {
 export type EtcdSpec = z.infer<typeof etcdSpec>;
 
 const conditionTypes =
-  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating, ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed, CertificateExpiring or CertificateMissing). VersionSupported: False if the version is end of life. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
+  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating, ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed, CertificateExpiring or CertificateMissing). SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would stop it. VersionSupported: False if the version is end of life. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
 
-const { readyMembers, currentVersion, targetVersion, serviceName, binding } = memberStatus.shape;
+const { readyMembers, currentVersion, targetVersion, serviceName, binding, placement } = memberStatus.shape;
 
 export const etcdStatus = observedStatus(conditionTypes).extend({
   phase: z
@@ -153,6 +154,7 @@ export const etcdStatus = observedStatus(conditionTypes).extend({
     })
     .optional()
     .describe('The members by name.'),
+  placement,
   readyMembers,
   currentVersion,
   targetVersion,

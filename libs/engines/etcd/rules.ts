@@ -41,6 +41,7 @@ function template(spec: EtcdSpec): Template {
   const { busyboxImage: _unused, DNSTimeoutInSecond: _unusedToo, ...passedOn } = rest;
   return {
     version: plainVersion(version),
+    replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${repository}:v${tag}`,
     members: size,
     paused,

@@ -4,6 +4,7 @@ import { alarmCauses } from './alarms.ts';
 import { leastReady } from './budget.ts';
 import { withWayToFull } from './database.ts';
 import type { MemberFact } from './facts.ts';
+import { survives, switchover, whyIrreplaceable } from './nodes.ts';
 import type { EtcdSpec } from './resource.ts';
 import { etcdRules } from './rules.ts';
 import { birth } from './situations/birth.ts';
@@ -39,7 +40,7 @@ const formed = (situations: Situation[]): Situation[] =>
  */
 const runbook: Situation[] = [
   ...birth,
-  ...formed(withQuorum([...versionFirst, ...members, ...size])),
+  ...formed(withQuorum([...versionFirst, ...members, switchover, ...size])),
   ...formed(noQuorum),
 ];
 
@@ -51,4 +52,6 @@ export const plan = planBy<EtcdSpec, MemberFact, World>({
   runbook,
   status: statusOf,
   causes: alarmCauses,
+  survives,
+  whyIrreplaceable,
 });

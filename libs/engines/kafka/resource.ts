@@ -4,7 +4,7 @@ import { duration } from '../../members/duration.ts';
 import { checkExternalAccess, externalAccess } from '../../members/external-access.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, quantity, storage } from '../../members/spec.ts';
+import { password, paused, preset, quantity, replaceAfter, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
 import { checkSettings, checkTlsSettings } from './settings.ts';
@@ -85,6 +85,7 @@ const fields = z.object({
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
+  replaceAfter,
   paused,
 });
 

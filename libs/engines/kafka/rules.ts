@@ -59,6 +59,7 @@ function template(spec: KafkaSpec): Template {
   return {
     ...{ version, paused, ports, backup, pod: podOf(spec.pod) },
     ...{ members: members + (spec.controllers?.members ?? 0), groups: groupsOf(spec) },
+    replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
     ...claimFor(storage),
     config: { path: 'spec.config', text: configText(config, members) },

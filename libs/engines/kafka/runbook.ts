@@ -30,6 +30,7 @@ import { type Least, withStanding } from '../../members/standing.ts';
 import { type Health, statusOf } from '../../members/status.ts';
 import { toldWhoVotes } from '../../members/told-voters.ts';
 import type { Situation } from '../../members/world.ts';
+import { survives, whyIrreplaceable } from './nodes.ts';
 import { brokersIn, foundersOf, isReadable, overviewOf, type World } from './overview.ts';
 import { groups, type KafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
@@ -146,6 +147,8 @@ const runbook: Situation<World>[] = [
 /** Decides what to do for a cluster of Kafka. Pure. */
 export const plan = planBy<KafkaSpec, KafkaSaid, World>({
   rules: kafkaRules,
+  survives,
+  whyIrreplaceable,
   see: (world) => ({
     ...toldWhoVotes(withUsers(withTls(world))),
     overview: overviewOf(world.facts, world.pods),

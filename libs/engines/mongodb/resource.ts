@@ -3,7 +3,7 @@ import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { paused, preset, storage } from '../../members/spec.ts';
+import { paused, preset, replaceAfter, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
@@ -68,6 +68,7 @@ const fields = z.object({
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
+  replaceAfter,
   paused,
 });
 

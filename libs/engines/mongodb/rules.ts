@@ -39,6 +39,7 @@ function template(spec: MongodbSpec): Template {
   return {
     ...{ members, version, paused, pod, backup, users, databases },
     password: { ...password, members: true },
+    replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
     ports: { client: clientPort },
     user: 'app',

@@ -25,6 +25,7 @@ import { standing } from '../../members/standing.ts';
 import { toldWhoVotes } from '../../members/told-voters.ts';
 import type { Situation } from '../../members/world.ts';
 import { namesIn, see, type World } from './group.ts';
+import { survives, switchover, whyIrreplaceable } from './nodes.ts';
 import { placeOf } from './plan-steps.ts';
 import type { MongodbSpec } from './resource.ts';
 import { mongodbRules } from './rules.ts';
@@ -99,7 +100,7 @@ const runbook: Situation<World>[] = [
   ],
   ...[claimOfNewcomerMissing, podFinished, allApart, forming],
   ...standing([returning, majorityLost, electing, memberGone, passwordSet, correctingDown, versionProven]),
-  ...standing([votersNoted]),
+  ...standing([votersNoted, switchover]),
   ...standing([
     voting,
     staleReplaced,
@@ -120,4 +121,6 @@ export const plan = planBy<MongodbSpec, MongodbSaid, World>({
   see: (world) => see(toldWhoVotes(withTls(world))),
   runbook,
   status: statusOf,
+  survives,
+  whyIrreplaceable,
 });

@@ -3,7 +3,7 @@ import type { ResourceDefinition } from '../../engine/contract.ts';
 import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { passedOn, podSpec } from '../../members/pod-spec.ts';
-import { keepAfterDelete, paused, preset } from '../../members/spec.ts';
+import { keepAfterDelete, paused, preset, replaceAfter } from '../../members/spec.ts';
 import { memberColumns, memberStatus } from '../../members/status.ts';
 import { partsOf } from '../../members/versions.ts';
 import { versions } from '../versions.ts';
@@ -109,6 +109,7 @@ const fields = z.looseObject({
   storage: z.object({ keepAfterDelete }).optional().describe('Of the claims of the members.'),
   pod: podSpec().optional(),
   preset,
+  replaceAfter,
   paused,
 });
 

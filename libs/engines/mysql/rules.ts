@@ -45,6 +45,7 @@ function template(spec: MysqlSpec): Template {
   return {
     ...{ members, version, paused, users, databases, backup },
     pod: { ...asked, ...pod },
+    replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${repository}:${tag}`,
     ports: { client: clientPort },
     user: 'root',

@@ -24,6 +24,7 @@ import { correctingDown, returning, versionProven } from '../../members/situatio
 import { standing } from '../../members/standing.ts';
 import type { Situation } from '../../members/world.ts';
 import { groupOf, type World } from './group.ts';
+import { switchover, whyIrreplaceable } from './nodes.ts';
 import { beginGroup, noteGroup, processOf, takeEvents } from './plan-steps.ts';
 import type { MysqlSpec } from './resource.ts';
 import { mysqlRules, roles } from './rules.ts';
@@ -112,6 +113,7 @@ const runbook: Situation<World>[] = [
     groupLost,
     groupsApart,
     returning,
+    switchover,
     withSettings(correctingDown),
     versionProven,
     growing,
@@ -138,4 +140,5 @@ export const plan = planBy<MysqlSpec, MysqlSaid, World>({
   },
   runbook,
   status: statusOf,
+  whyIrreplaceable,
 });

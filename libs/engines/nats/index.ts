@@ -8,12 +8,16 @@ import { natsLikeness } from './likeness.ts';
 import { connectMember, type Member } from './member.ts';
 import { planner } from './planner.ts';
 import { natsRules, type Said } from './rules.ts';
+import { observeStreams } from './streams.ts';
 import { voicelessIn } from './voice.ts';
 
 export const reach: Reach<Said, Member> = {
   connect: connectMember,
   likeness: natsLikeness,
-  observeMore: observeLoaders(),
+  observeMore: async (facts, context, connect) => ({
+    ...(await observeLoaders()(facts, context)),
+    ...(await observeStreams(facts, context, connect)),
+  }),
   steps: (connect) => ({
     async removePeer({ ip, id }: { ip: string; id: string }, { signal }: ActContext): Promise<StepOutcome> {
       await connect(ip, signal).removePeer(id);

@@ -29,6 +29,8 @@ export function natsLikeness(process: Process, running: Process[]): Member {
         }),
     }),
     removePeer: async (id) => settle(voters.filter((each) => each !== id)),
+    streams: async () => [],
+    countStreams: async () => 0,
     moveStreams: async () => [],
     heartbeat: async () => undefined,
   };

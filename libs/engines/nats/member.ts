@@ -11,6 +11,10 @@ export interface Member extends Connection<Said> {
   removePeer(id: string): Promise<void>;
   /** Asks the others to take the streams of this member, which has this name. Answers those that it still has. */
   moveStreams(name: string): Promise<string[]>;
+  /** The streams that it has a replica of, each after its account. */
+  streams(): Promise<string[]>;
+  /** How many streams there are on all members, also on those that are down. */
+  countStreams(): Promise<number>;
   /** Resolves when every member should have answered its leader once more. */
   heartbeat(): Promise<void>;
 }
@@ -56,6 +60,13 @@ export function connectMember(ip: string, signal: AbortSignal): Member {
     }
   }
 
+  async function listStreams(): Promise<string[]> {
+    const { body } = await ask<Monitored>('jsz?streams=true');
+    return (body.account_details ?? []).flatMap(({ name: account, stream_detail: some = [] }) =>
+      some.map(({ name }) => `${account}.${name}`),
+    );
+  }
+
   return {
     async look() {
       const [health, { body }, server] = await Promise.all([
@@ -78,11 +89,22 @@ export function connectMember(ip: string, signal: AbortSignal): Member {
       };
     },
     removePeer: (id) => request('$JS.API.SERVER.REMOVE', { peer_id: id }, done.notMember),
+    streams: listStreams,
+    async countStreams() {
+      const client = await connectNats({ servers: addressOf(ip, ports.client), timeout, reconnect: false });
+      try {
+        const { total, error } = (await client.request('$JS.API.STREAM.NAMES', '{}', { timeout })).json<{
+          total: number;
+          error?: { description: string };
+        }>();
+        if (error) throw natsError('NATS_REFUSED', error.description);
+        return total;
+      } finally {
+        await client.close();
+      }
+    },
     async moveStreams(server) {
-      const { body } = await ask<Monitored>('jsz?streams=true');
-      const streams = (body.account_details ?? []).flatMap(({ name: account, stream_detail: some = [] }) =>
-        some.map(({ name }) => `${account}.${name}`),
-      );
+      const streams = await listStreams();
       for (const stream of streams)
         await request(`$JS.API.ACCOUNT.STREAM.MOVE.${stream}`, { server }, done.moveInProgress);
       return streams;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { paused, preset, storage } from '../../members/spec.ts';
+import { paused, preset, replaceAfter, storage } from '../../members/spec.ts';
 import { versions } from '../versions.ts';
 
 export const natsSpec = z.object({
@@ -27,6 +27,7 @@ export const natsSpec = z.object({
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
+  replaceAfter,
   paused,
 });
 

@@ -54,7 +54,8 @@ export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
   firstNumber: 1,
   mostMembers: 5,
   isLoaded: true,
-  template: ({ version, image, members, storage, backup, pod = {}, paused }) => ({
+  template: ({ version, image, members, storage, backup, pod = {}, paused, replaceAfter }) => ({
+    replaceAfter,
     ...{ version, members, backup, pod, paused, ports },
     // The image without Alpine has no shell.
     imageOf: (tag) => `${image}:${tag}-alpine`,

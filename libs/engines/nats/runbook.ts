@@ -37,6 +37,7 @@ import {
   type Situation as SituationIn,
   type World,
 } from '../../members/world.ts';
+import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
 import { natsRules, type Said } from './rules.ts';
 import { voiceless } from './voice.ts';
@@ -143,6 +144,7 @@ const startingAfterLoad: Situation = {
 
 export const plan = planBy<NatsSpec, Answer<Said>>({
   rules: natsRules,
+  whyIrreplaceable,
   runbook: [
     ...[paused, badName, predecessorLeft, dataFound, replacing],
     ...[notesDamaged, notesLost, notesOutdated(), originDamaged, notBegun],

@@ -115,7 +115,7 @@ max_wal_senders = 20
 wal_keep_size = 512MB
 wal_retrieve_retry_interval = 1s
 wal_receiver_status_interval = 1s
-wal_receiver_timeout = 10s
+wal_receiver_timeout = 5s
 wal_sender_timeout = 10s
 # One for each database that another server is followed in, and some that copy tables.
 max_logical_replication_workers = 8

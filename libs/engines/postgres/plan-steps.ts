@@ -36,6 +36,17 @@ export const turnAway = (server: Living, why: string): Step => ({
   args: processOf(server),
 });
 
+/** Begins a switchover, which `takingOver` completes. The replica with the most WAL is promoted, so the heir is turned away last. */
+export function handOver(world: World, heir: Living, why: string): Step[] {
+  const leader = world.notes?.leader;
+  if (!leader) return [];
+  const replicas = [...copying(world).filter(({ name }) => name !== heir.name), heir];
+  return [
+    ...noteLeader(world, { ...leader, heir: heir.name }, why),
+    ...replicas.map((each) => turnAway(each, why)),
+  ];
+}
+
 /** Whether replicas come to their primary with TLS alone: by then each of them takes it. */
 export const copiesSecured = ({ template }: Pick<World, 'template'>): boolean =>
   template.tls?.members?.isOnly === true;

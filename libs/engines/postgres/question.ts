@@ -8,8 +8,14 @@ import { upgradeLine, upgradeName } from './upgrade.ts';
 
 /** What a server is asked in each pass, in one statement, and what its answer means. Pure. */
 
-/** For so long a writer waits until we look why, in seconds; and a replica is without a word of its primary. */
-const [patienceSeconds, silentSeconds] = [2, 6];
+/** For so long a writer waits until we look why, in seconds. */
+const patienceSeconds = 2;
+
+/**
+ * For so long a replica may hear nothing of its primary. It asks an idle one after half of `wal_receiver_timeout`, which is 10 s in pods of
+ * earlier releases, and the primary may stall for 2 s just then. In newer pods that timeout ends the link first.
+ */
+const silentSeconds = 8;
 
 /** It copies nobody, and has replayed all that it has. */
 export const isSettled = `current_setting('primary_conninfo') = '' AND

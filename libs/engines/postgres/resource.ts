@@ -3,7 +3,7 @@ import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, storage } from '../../members/spec.ts';
+import { password, paused, preset, replaceAfter, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { partsOf } from '../../members/versions.ts';
 import { versions } from '../versions.ts';
@@ -56,6 +56,7 @@ const fields = z.object({
   backup: continuousBackup.optional(),
   pod: podSpec().optional(),
   preset,
+  replaceAfter,
   paused,
 });
 

@@ -56,6 +56,7 @@ function template(spec: PostgresSpec): Template {
   return {
     ...{ members, version, paused, pod, backup, users, databases },
     password: { ...password, members: true },
+    replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
     ports: { client: clientPort },
     scheme: 'postgresql',

@@ -27,6 +27,7 @@ import { partsOf } from '../../members/versions.ts';
 import { meanwhile, type Situation } from '../../members/world.ts';
 import { formedLine } from './begin.ts';
 import { copying, isLeading, serversOf, type World } from './group.ts';
+import { survives, switchover, whyIrreplaceable } from './nodes.ts';
 import { processOf } from './plan-steps.ts';
 import type { PostgresSpec } from './resource.ts';
 import { postgresRules, roles } from './rules.ts';
@@ -58,9 +59,10 @@ const well: Situation<World> = {
   }),
 };
 
-/** One pod may be away, where a replica could take over. */
+/** One member may be away, where a replica could take over. One without a pod is away already. */
 const leastReady = (world: World): number =>
-  world.pods.length - (isLeading(world.primary) && copying(world).length > 0 ? 1 : 0);
+  Math.max(world.servers.length, world.template.members) -
+  (isLeading(world.primary) && copying(world).length > 0 ? 1 : 0);
 
 /** Clients find each member by what it is, as soon as it is that. */
 const kept = (situations: Situation<World>[]): Situation<World>[] =>
@@ -137,7 +139,7 @@ const runbook: Situation<World>[] = [
   ],
   ...[podFinished, forming],
   ...kept([allLost, released, formerLeaving, succeeding]),
-  ...kept([leaderOutdated, lost, deposed, joining, confirming]),
+  ...kept([leaderOutdated, lost, deposed, joining, confirming, switchover]),
   ...kept([
     returning,
     correctingDown,
@@ -192,4 +194,6 @@ export const plan = planBy<PostgresSpec, PostgresSaid, World>({
   },
   runbook,
   status: statusOf,
+  survives,
+  whyIrreplaceable,
 });

@@ -3,10 +3,13 @@ import type { Situation } from '../../members/world.ts';
 import type { Shard, World } from './ring.ts';
 import { readingSteps } from './tls.ts';
 
-/** How many pods must stay ready: all but one, where each shard has a replica that could take over. */
-function leastReady({ ring, pods }: World): number {
+/** How many pods must stay ready: all but one, where each shard has a replica that could take over. A member without a pod is that one. */
+function leastReady({ ring, pods, claims, template }: World): number {
   const isSpare = ({ replicas }: Shard) => replicas.some((node) => node.said?.isLinked);
-  return pods.length - (ring.isWhole && ring.shards.length > 0 && ring.shards.every(isSpare) ? 1 : 0);
+  return (
+    Math.max(pods.length, claims.length, template.members) -
+    (ring.isWhole && ring.shards.length > 0 && ring.shards.every(isSpare) ? 1 : 0)
+  );
 }
 
 /**

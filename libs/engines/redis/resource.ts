@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, storage } from '../../members/spec.ts';
+import { password, paused, preset, replaceAfter, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { partsOf } from '../../members/versions.ts';
 import { versions } from '../versions.ts';
@@ -64,6 +64,7 @@ const fields = z.object({
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
+  replaceAfter,
   paused,
 });
 

@@ -39,6 +39,7 @@ function template(spec: RedisSpec): Template {
   return {
     members: wantedNodes(spec),
     ...{ version, paused, pod, password, backup },
+    replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
     ports: { client: clientPort, bus: busPort },
     ...{ tlsPort, leavesTls: spec.tls === undefined },
@@ -62,6 +63,12 @@ const withTls = `-p ${tlsPort} --tls --cacert ${tlsFolder}/ca.crt`;
 /** As a user who may know nothing else: the password may have changed since the container was started. */
 const askHealth = (how: string): string =>
   `timeout 4 redis-cli -h "$POD_IP" ${how} --user health --pass any --no-auth-warning`;
+
+/** For so long an evicted primary that has replicas waits for its switchover, in seconds. */
+export const preStopSeconds = 5;
+
+const untilSwitchover = (ask: string): string =>
+  `for turn in $(seq ${preStopSeconds * 5}); do ${ask} role | head -n 3 | tr '\\n' ' ' | grep -qE '^master [0-9]+ [^ ]' || break; sleep 0.2; done`;
 
 /** How soon a primary that does not answer counts as failed, in milliseconds; its successor is elected soon after. */
 const nodeTimeoutMs = 5000;
@@ -211,6 +218,7 @@ function process({
     ],
     dataFolder: '/data',
     ...(files && { secrets: { [tlsFolder]: files.secret } }),
+    beforeEnd: ['sh', '-c', untilSwitchover(askHealth(files ? withTls : ''))],
     readinessProbe: {
       exec: { command: ['sh', '-c', `${askHealth(files ? withTls : '')} ${isReady}`] },
       // On a busy node it takes seconds to start its programs. They end by themselves also where Redis hangs.

@@ -19,6 +19,7 @@ import {
   versionCorrected,
 } from '../../members/situations/unstarted.ts';
 import { kept } from './kept.ts';
+import { survives, switchover, whyIrreplaceable } from './nodes.ts';
 import { leastShards, type RedisSpec } from './resource.ts';
 import { type RedisSituation, ringOf, type World } from './ring.ts';
 import { redisRules } from './rules.ts';
@@ -27,6 +28,7 @@ import { apart, forming, notBegun, podsMissing } from './situations/forming.ts';
 import { inItsKind, kindKept, kindKeptUnformed } from './situations/kind.ts';
 import { allLost, disagreeing, gone, hidden, shardsDown } from './situations/losses.ts';
 import { lossAccepted, lossSettled } from './situations/lost-shards.ts';
+import { pairsRepaired, primariesSpread, replicaMoved } from './situations/pairing.ts';
 import { correcting, refused, rolling, stranded, unready, versionProven } from './situations/rolling.ts';
 import { growing, joining, leaving, misled, moveBegun, moving } from './situations/shards.ts';
 import { statusOf } from './status.ts';
@@ -87,8 +89,10 @@ const runbook: RedisSituation[] = [
     forming,
   ]),
   ...kept([
+    switchover,
     growing,
     moving,
+    replicaMoved,
     leaving,
     configTaken,
     passwordChanging,
@@ -99,6 +103,8 @@ const runbook: RedisSituation[] = [
     refused,
     kindKept,
     announced,
+    pairsRepaired,
+    primariesSpread,
     well,
   ]),
 ];
@@ -112,4 +118,6 @@ export const plan = planBy<RedisSpec, RedisSaid, World>({
   },
   runbook,
   status: statusOf,
+  survives,
+  whyIrreplaceable,
 });

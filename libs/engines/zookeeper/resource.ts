@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { paused, preset, storage } from '../../members/spec.ts';
+import { paused, preset, replaceAfter, storage } from '../../members/spec.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
@@ -36,6 +36,7 @@ export const zookeeperSpec = z.object({
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
+  replaceAfter,
   paused,
 });
 

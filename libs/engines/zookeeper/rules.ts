@@ -38,6 +38,7 @@ function template(spec: ZookeeperSpec): Template {
   return {
     ...{ members, version, paused, pod, backup, ports },
     password: { members: 'only' },
+    replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
     ...claimFor(storage),
     tlsOption: 'tls=true',

@@ -1,3 +1,5 @@
+import { whyNoMajority } from '../../members/nodes/replace.ts';
+import { majorityServes } from '../../members/nodes/survival.ts';
 import { planBy } from '../../members/plan.ts';
 import {
   badName,
@@ -62,6 +64,8 @@ export const plan = planBy<ZookeeperSpec, ZookeeperSaid, World>({
   rules: zookeeperRules,
   see: (world) => ({ ...toldWhoVotes(withTlsMode(world)), voting: votingOf(world) }),
   runbook,
+  survives: (world, lost) => majorityServes(world, lost, world.voting?.voters ?? []),
+  whyIrreplaceable: (world, name) => whyNoMajority(world, name, world.voting?.voters),
   // A member serves only with a majority, so one that does tells that the cluster does.
   status: (world, reason, decided) =>
     statusOf({ ...world, rules: { ...world.rules, needed: () => 1 } }, reason, decided),

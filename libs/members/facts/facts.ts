@@ -36,8 +36,10 @@ export interface Facts<Said = unknown> {
   formerPods?: Answer<string[]>;
   /** What the member in each running pod answered, by its name. */
   members: Record<string, Said>;
-  /** The nodes of pods that are not ready or do not answer, by name; `null` where there is none of that name. */
+  /** The nodes of its pods and local volumes, by name; `null` where there is none of that name. */
   nodes: Record<string, Answer<NodeFact | null>>;
+  /** By the name of an unschedulable pod: the node of its local volume. */
+  volumeNodes?: Record<string, string>;
 }
 
 export interface CertificatesFact {
@@ -94,6 +96,8 @@ export interface ResourceFact {
   acceptedLoss?: string;
   /** To the data of this version a person wants to go back. */
   backTo?: string;
+  /** The member that a person wants replaced. */
+  replace?: string;
   /** How the latest backup ended, and the latest proof that one can be restored. */
   lastBackup?: Outcome;
   lastDrill?: Outcome;
@@ -158,6 +162,8 @@ export interface PodFact extends OwnedFact {
   hasFixedSize?: true;
   /** Before its member there runs what lets that begin with a backup. */
   restores?: true;
+  /** Its container has a `preStop` hook. */
+  hasPreStop?: true;
   /** By when it should have ended, if it is being deleted. */
   endsByMs: number | null;
 }
@@ -236,6 +242,10 @@ export interface BudgetShape {
 
 export interface NodeFact {
   zone?: string;
+  /** It is about to be drained, by a person or by an autoscaler. */
+  cordoned?: true;
+  /** A person has confirmed that it is shut down. */
+  outOfService?: true;
   ready: boolean;
   /** Why it is not ready, in Kubernetes' own words. */
   words: string;

@@ -4,6 +4,8 @@ import { type KubeCondition, type KubeObject, labels } from '../../kube/object.t
 import { lastAnnotations, parseOutcome } from '../backup/last.ts';
 import { originAnnotation, parseOrigin, replacementAnnotation } from '../backup/origin.ts';
 import { issuerAnnotation, parseIssuer } from '../issuer.ts';
+import { zoneLabel } from '../nodes/spread.ts';
+import { replaceAnnotation } from '../nodes/state.ts';
 import { backToAnnotation, notesAnnotation, parseNotes } from '../notes.ts';
 import { afterDeleteOf, foundAnnotation, keepUntilOf } from '../objects/claim.ts';
 import { type ClaimSpec, madeForAnnotation } from '../objects/made-with.ts';
@@ -27,6 +29,7 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
   const replacement = parseOrigin(annotations?.[replacementAnnotation]);
   const acceptedLoss = annotations?.[acceptLossAnnotation];
   const backTo = annotations?.[backToAnnotation];
+  const replace = annotations?.[replaceAnnotation];
   const lastBackup = parseOutcome(annotations?.[lastAnnotations.backup]);
   const lastDrill = parseOutcome(annotations?.[lastAnnotations.drill]);
   const issuer = parseIssuer(annotations?.[issuerAnnotation]);
@@ -41,6 +44,7 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
     ...(replacement !== undefined && { replacement }),
     ...(acceptedLoss !== undefined && { acceptedLoss }),
     ...(backTo !== undefined && { backTo }),
+    ...(replace && { replace }),
     ...(lastBackup && { lastBackup }),
     ...(lastDrill && { lastDrill }),
     ...(issuer && { issuer }),
@@ -109,15 +113,23 @@ export function serviceFact(rules: Rules, service: KubeObject): ServiceFact {
   };
 }
 
-/** On nodes that are in one ("Well-Known Labels, Annotations and Taints"). */
-const zoneLabel = 'topology.kubernetes.io/zone';
+/** cluster-autoscaler and Karpenter (from 1.0, and before) taint a node that they drain, and do not cordon it. */
+const drainTaints = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'];
+
+const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
 
 export function nodeFact(node: KubeObject): NodeFact {
   const zone = node.metadata.labels?.[zoneLabel];
   const { conditions = [] } = (node['status'] ?? {}) as { conditions?: KubeCondition[] };
   const ready = conditions.find(({ type }) => type === 'Ready');
+  const { unschedulable, taints = [] } = (node['spec'] ?? {}) as {
+    unschedulable?: boolean;
+    taints?: { key: string }[];
+  };
   return {
     ...(zone && { zone }),
+    ...((unschedulable || taints.some(({ key }) => drainTaints.includes(key))) && { cordoned: true }),
+    ...(taints.some(({ key }) => key === outOfServiceTaint) && { outOfService: true }),
     ready: ready?.status === 'True',
     words: ready ? `${ready.reason}: ${ready.message}` : 'it has never reported',
     sinceMs: timeOf(ready?.lastTransitionTime),

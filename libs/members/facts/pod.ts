@@ -22,7 +22,7 @@ import { ownedFact, timeOf } from './objects.ts';
 interface PodShape {
   spec?: {
     nodeName?: string;
-    containers?: { name: string; image?: string; env?: object[] }[];
+    containers?: { name: string; image?: string; env?: object[]; lifecycle?: { preStop?: object } }[];
     volumes?: { persistentVolumeClaim?: { claimName?: string } }[];
   };
   status?: PodStatus;
@@ -97,6 +97,7 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     trouble: podTrouble(status, hindered),
     hindrance: hindranceOf(status, hindered, timeOf(creationTimestamp), changedFrom),
     ...(annotations?.[fixedSizeAnnotation] !== undefined && { hasFixedSize: true }),
+    ...(asked?.lifecycle?.preStop && { hasPreStop: true }),
     endsByMs: deletionTimestamp === undefined ? null : timeOf(deletionTimestamp),
   };
 }

@@ -4,10 +4,11 @@ import type { Share } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
 import { jobVolumes, restoringContainers } from '../backup/pod.ts';
 import { type Cluster, memberName } from '../names.ts';
+import { affinityOf } from '../nodes/spread.ts';
 import type { MemberProcess, Rules, Template } from '../rules.ts';
 import { tlsAnnotation } from '../tls.ts';
 import { formatMadeWith, madeForAnnotation, madeWithAnnotation, podMadeFor } from './made-with.ts';
-import { groupMark, metadata, selector } from './owned.ts';
+import { groupMark, metadata } from './owned.ts';
 
 /** On a pod: the version it was made for, or was last changed to. */
 export const versionAnnotation = 'quorate.io/version';
@@ -40,6 +41,9 @@ export const configAnnotation = 'quorate.io/config';
 
 /** On a pod: how its member begins, see `MemberProcess`. Empty once it has. */
 export const firstStartAnnotation = 'quorate.io/first-start';
+
+/** Without it cluster-autoscaler never removes the node of a pod that a custom resource owns. It still honours the PDB. */
+const safeToEvictAnnotation = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 
 /** Kubernetes reads the annotation anew for each start of the container. */
 const variableFrom = (name: string, annotation: string) => ({
@@ -124,6 +128,7 @@ export function memberPod<Spec, Start>(
       ...meta,
       labels: { ...pod.labels, ...meta.labels },
       annotations: {
+        ...(claimName !== undefined && template.members > 1 && { [safeToEvictAnnotation]: 'true' }),
         ...pod.annotations,
         ...groupMark(template.group),
         ...versionAnnotations(rules, version),
@@ -147,7 +152,7 @@ export function memberPod<Spec, Start>(
       ...(hasHostNetwork && { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' }),
       ...(endsWithinSeconds !== undefined && { terminationGracePeriodSeconds: endsWithinSeconds }),
       ...passedOn(template),
-      ...affinity(rules, cluster, template),
+      ...affinityOf(rules, cluster, template),
       ...(beginning && {
         initContainers: restoringContainers({
           engine: rules.name,
@@ -207,14 +212,4 @@ function passedOn({ pod }: Template): object {
     ...{ topologySpreadConstraints, priorityClassName, imagePullSecrets },
   };
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
-}
-
-function affinity(rules: Rules, cluster: Cluster, { pod }: Template): { affinity?: object } {
-  if (!pod.antiAffinity) return pod.affinity ? { affinity: pod.affinity } : {};
-  const apart = {
-    requiredDuringSchedulingIgnoredDuringExecution: [
-      { labelSelector: { matchLabels: selector(rules, cluster) }, topologyKey: 'kubernetes.io/hostname' },
-    ],
-  };
-  return { affinity: { ...pod.affinity, podAntiAffinity: apart } };
 }

@@ -1,7 +1,7 @@
 import { QuorateError } from '../../errors/catalogue.ts';
 import type { Ran } from '../../kube/exec.ts';
 import { createMemoryKube, type MemoryKube } from '../../kube/memory-kube.ts';
-import { type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import { controllerOf, type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { fetchJob, jobVariable, type Share } from '../backup/job.ts';
 import {
   changedFromAnnotation,
@@ -10,10 +10,12 @@ import {
   firstStartAnnotation,
 } from '../objects/pod.ts';
 import { type MemberTls, parseMemberTls, tlsAnnotation } from '../tls.ts';
+import { type Machines, simulatedMachines } from './machines.ts';
+import { claimName, isGoing, type Pod, uidOf } from './pod.ts';
 import { exposeServices } from './services.ts';
 
 /**
- * A Kubernetes in memory with one node, for simulated worlds: the API keeps objects, and each tick does what scheduler,
+ * A Kubernetes in memory for simulated worlds: the API keeps objects, and each tick does what scheduler,
  * kubelet and the controllers of volumes would do by then. What runs in the containers is the likeness of a database.
  */
 
@@ -56,6 +58,7 @@ export interface Likeness {
 
 export interface SimulatedNode {
   kube: MemoryKube;
+  machines: Machines;
   nowMs(): number;
   tick(): void;
   /** The processes that run, frozen ones included. */
@@ -84,21 +87,6 @@ export interface Weather {
   missingImages: Set<string>;
 }
 
-interface Pod extends KubeObject {
-  spec: {
-    nodeName?: string;
-    containers: { name: string; image: string; command?: string[] }[];
-    initContainers?: { env: { name: string; value: string }[] }[];
-    volumes?: { persistentVolumeClaim?: { claimName: string } }[];
-  };
-  status?: {
-    phase?: string;
-    podIP?: string;
-    conditions?: KubeCondition[];
-    containerStatuses?: { name: string; containerID?: string }[];
-  };
-}
-
 const tickMs = 500;
 
 /** `container`: the name of the members' container, which is the engine's. `network`: how the addresses of pods begin. */
@@ -113,6 +101,7 @@ export function simulatedNode(
   const next = () => ++given;
   const { pod: podType, claim: claimType, secret: secretType } = resourceTypes;
   const kube = createMemoryKube({ ending: [podType, claimType], now: () => nowMs, exec });
+  const machines = simulatedMachines(kube);
   const processes = new Map<string, Process>();
   const disks = new Map<string, Disk>();
   /** The images of pods that something outside keeps from running. */
@@ -120,11 +109,7 @@ export function simulatedNode(
   const weather: Weather = { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() };
   const time = () => new Date(nowMs).toISOString();
   const pods = () => kube.kept(podType) as Pod[];
-  const uidOf = ({ metadata }: KubeObject) => metadata.uid ?? '';
-  const claimName = ({ spec }: Pod) =>
-    spec.volumes?.find((each) => each.persistentVolumeClaim)?.persistentVolumeClaim?.claimName;
   const claimOf = (pod: Pod) => kube.kept(claimType).find(({ metadata }) => metadata.name === claimName(pod));
-  const isGoing = ({ metadata }: KubeObject) => metadata.deletionTimestamp !== undefined;
   const memberOf = ({ spec }: Pod) => spec.containers.find(({ name }) => name === container);
 
   async function exec({ name }: { name: string }, command: string[]): Promise<Ran> {
@@ -145,7 +130,13 @@ export function simulatedNode(
   }
 
   function endPods(): void {
-    for (const pod of pods().filter(isGoing)) {
+    for (const pod of pods()) {
+      const state = machines.stateOf(pod.spec.nodeName);
+      if (state === 'off') {
+        processes.delete(uidOf(pod));
+        tell(pod, pod.status?.containerStatuses?.[0] ?? {}, false);
+      }
+      if (state === 'off' || (state === 'up' && !isGoing(pod))) continue;
       processes.delete(uidOf(pod));
       disks.delete(uidOf(pod));
       kube.remove(podType, pod);
@@ -163,13 +154,15 @@ export function simulatedNode(
   function schedule(pod: Pod): void {
     const claim = claimOf(pod);
     const isHeld = claimName(pod) !== undefined && (!claim || isGoing(claim));
-    if (isHeld || weather.unschedulableTicks > 0) {
+    const nodeName =
+      isHeld || weather.unschedulableTicks > 0 ? undefined : (pod.spec.nodeName ?? machines.place(claim));
+    if (nodeName === undefined) {
       const message = isHeld ? `persistentvolumeclaim "${claimName(pod)}" not found` : 'no node takes it';
       const condition = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message };
       setStatus(pod, { phase: 'Pending', conditions: [{ ...condition, lastTransitionTime: time() }] });
       return;
     }
-    pod.spec.nodeName = 'node';
+    pod.spec.nodeName = nodeName;
     if (claim) claim['status'] = { phase: 'Bound' };
     setStatus(pod, { phase: 'Running', podIP: newAddress(), conditions: [] });
   }
@@ -230,6 +223,7 @@ export function simulatedNode(
 
   return {
     kube,
+    machines,
     nowMs: () => nowMs,
     adopt(object, disk) {
       const type = Object.values(resourceTypes).find(({ kind }) => kind === object.kind);
@@ -244,6 +238,7 @@ export function simulatedNode(
       if (type.kind !== podType.kind) return;
       const pod = pods().find((each) => uidOf(each) === uidOf(object));
       if (!pod) return;
+      machines.adopt(pod, claimOf(pod));
       if (disk) {
         const process = processFor(pod, disk);
         // Its container is the one of before: the kubelet is about to start it with the image of now.
@@ -266,7 +261,9 @@ export function simulatedNode(
         .map(({ metadata }) => metadata.name),
     disks() {
       const lasting = pods().filter((pod) => claimName(pod) === undefined && pod.status?.phase !== 'Failed');
-      const volumes = [...lasting, ...kube.kept(claimType)].filter((volume) => !isGoing(volume));
+      const volumes = [...lasting, ...kube.kept(claimType).filter(controllerOf)].filter(
+        (volume) => !isGoing(volume),
+      );
       return new Map(
         volumes.flatMap((volume) => {
           const disk = disks.get(uidOf(volume));
@@ -288,7 +285,7 @@ export function simulatedNode(
           continue;
         }
         if (pod.status?.podIP === undefined) schedule(pod);
-        if (pod.status?.podIP === undefined) continue;
+        if (pod.status?.podIP === undefined || machines.stateOf(pod.spec.nodeName) === 'off') continue;
         const process = processes.get(uidOf(pod));
         const image = memberOf(pod)?.image;
         if (process?.image === image || stuck.get(uidOf(pod)) === image) continue;

@@ -1,5 +1,6 @@
 import { isBeforeChange, isKept, type PodFact } from '../facts/facts.ts';
 import { memberName, memberNumber } from '../names.ts';
+import { leads } from '../nodes/state.ts';
 import { lossBy, renew, renewalOf } from '../renewal.ts';
 import { servesIn } from '../serving.ts';
 import { createMember, deletePod } from '../steps/plan.ts';
@@ -75,12 +76,6 @@ export const stopping: Situation = {
     return { message: why, steps: [{ ...deletePod(last, why), disruptive: true }] };
   },
 };
-
-/** Whether the member is the one whose restart costs clients most, by its own word. */
-function leads({ rules, facts }: World, { name }: PodFact): boolean {
-  const said = facts.members[name];
-  return said !== undefined && /^(primary|leader)$/i.test(rules.role?.(said) ?? '');
-}
 
 /** Its container is about to end for the last change. Where that is taken back before, it never ends, and is waited for forever. */
 const isChanging = (pod: PodFact): boolean => isBeforeChange(pod) && pod.trouble === null;

@@ -23,6 +23,8 @@ export interface DeleteObject {
   uid: string;
   /** Delete only if nothing of it has changed since. */
   resourceVersion?: string;
+  /** A pod goes without the confirmation of its kubelet. */
+  force?: true;
 }
 
 export interface SetLabels {
@@ -178,13 +180,13 @@ export async function patchSeen(
 
 /** Deletes the very object that was seen. */
 export async function deleteObject(args: DeleteObject, context: ActContext): Promise<StepOutcome> {
-  const { type, name, uid, resourceVersion } = args;
+  const { type, name, uid, resourceVersion, force } = args;
   try {
     const result = await context.kube.delete(
       resourceTypes[type],
       context.key.namespace,
       name,
-      { uid, ...(resourceVersion === undefined ? {} : { resourceVersion }) },
+      { uid, ...(resourceVersion === undefined ? {} : { resourceVersion }), ...(force && { force }) },
       context.signal,
     );
     if (result === 'gone') return { outcome: 'nothing', detail: 'it was gone already' };

@@ -4,6 +4,7 @@ import { type KubeCondition, type KubeObject, labels, resourceTypes } from '../.
 import { bindingSecretName } from '../binding.ts';
 import { budgetShape } from '../objects/budget.ts';
 import type { SimulatedNode } from '../simulate/node.ts';
+import type { Pod } from '../simulate/pod.ts';
 
 /** What can happen to any cluster from outside, in random histories. */
 
@@ -78,14 +79,38 @@ export const disturbances: Record<string, (node: SimulatedNode, moment: Moment) 
   },
 };
 
+/** What happens to nodes. Each is followed by a tick, in which the processes of a lost node end. */
+export const nodeDisturbances: Record<string, (node: SimulatedNode, name: string) => void> = {
+  nodePoweredOff: (node, name) => node.machines.powerOff(name, node.nowMs()),
+  nodeOffForAnHour: (node, name) => node.machines.powerOff(name, node.nowMs() - 3_600_000),
+  nodeDeleted: (node, name) => node.machines.delete(name),
+  nodeCordoned: (node, name) => node.machines.cordon(name),
+  nodeDrained: drain,
+  nodesBack: (node) => node.machines.restoreAll(),
+};
+
+/** One round of `kubectl drain`. Returns whether the node is empty. */
+export function drain(node: SimulatedNode, name: string): boolean {
+  node.machines.cordon(name);
+  const there = (node.kube.kept(resourceTypes.pod) as Pod[]).filter(({ spec }) => spec.nodeName === name);
+  for (const pod of there) if (evictable(node, pod) > 0) markDeleted(pod);
+  return there.length === 0;
+}
+
 /** How many pods the disruption budget of this one lets a drain take; none where there is no budget. */
 function evictable({ kube }: SimulatedNode, pod: KubeObject): number {
   const groupOf = ({ metadata }: KubeObject) => metadata.annotations?.[labels.group];
   const budgets = kube.kept(resourceTypes.budget);
   const ofGroup = budgets.find(({ metadata }) => metadata.name === `${key.name}-${groupOf(pod)}`);
   const budget = ofGroup ?? budgets.find(({ metadata }) => metadata.name === key.name);
-  const { minAvailable = Number.POSITIVE_INFINITY } = budget ? budgetShape(budget) : {};
-  const counted = kube.kept(resourceTypes.pod).filter((each) => !ofGroup || groupOf(each) === groupOf(pod));
+  const { minAvailable = Number.POSITIVE_INFINITY, selector = {} } = budget ? budgetShape(budget) : {};
+  const exempt =
+    (selector as { matchExpressions?: { values: string[] }[] }).matchExpressions?.[0]?.values ?? [];
+  const isCovered = ({ metadata }: KubeObject) => !exempt.includes(metadata.labels?.[labels.member] ?? '');
+  if (!isCovered(pod)) return 1;
+  const counted = kube
+    .kept(resourceTypes.pod)
+    .filter((each) => isCovered(each) && (!ofGroup || groupOf(each) === groupOf(pod)));
   return Math.max(0, counted.filter(isReady).length - Number(minAvailable));
 }
 

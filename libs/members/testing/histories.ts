@@ -2,8 +2,9 @@ import fc from 'fast-check';
 import type { Engine, Plan } from '../../engine/contract.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import type { SimulatedNode } from '../simulate/node.ts';
-import { disturbances, type Moment } from './disturbances.ts';
-import { forgotten, Teller, undone } from './teller.ts';
+import { disturbances, type Moment, nodeDisturbances } from './disturbances.ts';
+import { addNodes, survivesAsForecast } from './node-loss.ts';
+import { forgotten, replaced, Teller, undone } from './teller.ts';
 
 /**
  * Random histories of a cluster in a simulated world: things happen, time passes, and passes run with the engine's real
@@ -22,6 +23,8 @@ export interface Story<Spec> {
   isAtGoal(spec: Spec, plan: Plan): boolean;
   /** Whether all that the database needs to serve is still there: then nothing may block it. If absent, nobody can tell. */
   isRecoverable?(): boolean;
+  /** What no replacement of a member may make false. If absent, `isRecoverable`. */
+  hasAllData?(): boolean;
 }
 
 export interface Stories<Spec, Told extends Story<Spec> = Story<Spec>> {
@@ -51,7 +54,9 @@ export async function tellStories<Spec, Told extends Story<Spec>>(
   const happenings = Object.keys({
     [undone]: {},
     [forgotten]: {},
+    [replaced]: {},
     ...disturbances,
+    ...nodeDisturbances,
     ...stories.edits,
     ...stories.disturbances,
   });
@@ -68,31 +73,40 @@ export async function tellStories<Spec, Told extends Story<Spec>>(
   });
   const story = fc.record({
     spec: stories.spec,
+    hasLocalVolumes: fc.boolean(),
     /** Ticks and passes before anything is disturbed. */
     head: fc.integer({ min: 0, max: 20 }),
     moments: fc.array(moment, { maxLength: 60, size: 'max' }),
   });
+  const report = <Input>(result: fc.RunDetails<Input>) => {
+    if (!result.failed) return;
+    const rerun = `SEED=${seed} RUNS=${numRuns} npx node --test ${stories.file}`;
+    throw new Error(
+      `${messageOf(result.errorInstance)}\n${fc.defaultReportMessage(result)}\nRun it again: ${rerun}`,
+    );
+  };
   await fc.assert(
-    fc.asyncProperty(story, async ({ spec, head, moments }) => {
+    fc.asyncProperty(story, async ({ spec, hasLocalVolumes, head, moments }) => {
       const told = new Teller(stories, spec);
+      addNodes(told.story.node, hasLocalVolumes);
       for (let count = 0; count < head; count++)
         await told.tell({ what: count % 2 ? 'tick' : 'pass', pick: 0, ticks: 0 });
       for (const each of moments) await told.tell(each);
+      told.story.node.machines.restoreAll();
       await told.end();
     }),
     {
-      ...{
-        seed,
-        numRuns,
-        ...(process.env['STORY'] && { path: process.env['STORY'], endOnFailure: true }),
-      },
-      reporter(result) {
-        if (!result.failed) return;
-        const rerun = `SEED=${seed} RUNS=${numRuns} npx node --test ${stories.file}`;
-        throw new Error(
-          `${messageOf(result.errorInstance)}\n${fc.defaultReportMessage(result)}\nRun it again: ${rerun}`,
-        );
-      },
+      seed,
+      numRuns,
+      reporter: report,
+      ...(process.env['STORY'] && { path: process.env['STORY'], endOnFailure: true }),
     },
+  );
+  const fault = fc.constantFrom('nodeDeleted', 'nodeOffForAnHour', 'nodeDrained');
+  await fc.assert(
+    fc.asyncProperty(stories.spec, fc.boolean(), fault, fc.nat(3), (spec, isLocal, what, pick) =>
+      survivesAsForecast(new Teller(stories, spec), isLocal, what, pick),
+    ),
+    { seed, numRuns: Math.ceil(numRuns / 6), reporter: report, endOnFailure: true },
   );
 }

@@ -6,8 +6,17 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { Kube } from '../../kube/kube.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import { bindingSecretName } from '../binding.ts';
+import { replaceAnnotation } from '../nodes/state.ts';
 import { notesAnnotation } from '../notes.ts';
-import { chosen, collectGarbage, disturbances, isReady, key, type Moment } from './disturbances.ts';
+import {
+  chosen,
+  collectGarbage,
+  disturbances,
+  isReady,
+  key,
+  type Moment,
+  nodeDisturbances,
+} from './disturbances.ts';
 import { assertFactsDecide } from './facts-decide.ts';
 import type { Stories, Story } from './histories.ts';
 
@@ -16,6 +25,7 @@ import type { Stories, Story } from './histories.ts';
 /** The resource is deleted and applied again. */
 export const undone = 'deletedAndAppliedAgain';
 export const forgotten = 'deletedForGood';
+export const replaced = 'replacementRequested';
 
 /** So many passes, with time between them, are enough to reach any goal. */
 const passesToGoal = 200;
@@ -155,6 +165,13 @@ export class Teller<Spec, Told extends Story<Spec>> {
     const { node, engine } = this.story;
     const edit = this.stories.edits[what];
     this.trace.push(`* ${what} ${pick} ${ticks}`);
+    // No pod of a deleted cluster ends on a node that is off.
+    if (what === undone || what === forgotten) node.machines.restoreAll();
+    if (what === replaced) await this.requestReplacement(pick);
+    if (what in nodeDisturbances) {
+      nodeDisturbances[what]?.(node, chosen(node.machines.names(), pick) ?? '');
+      node.tick();
+    }
     if (what === undone && !this.stories.isLostWhenDeleted?.(this.spec)) await this.undo(ticks);
     if (what === forgotten && this.stories.mayBeginEmpty) await this.forget();
     disturbances[what]?.(node, { what, pick, ticks });
@@ -168,6 +185,14 @@ export class Teller<Spec, Told extends Story<Spec>> {
       resource['spec'] = structuredClone(this.spec);
       await node.kube.patch(type, key.namespace, key.name, {});
     }
+  }
+
+  async requestReplacement(pick: number): Promise<void> {
+    const { kube } = this.story.node;
+    const annotations = { [replaceAnnotation]: chosen(kube.kept(resourceTypes.pod), pick)?.metadata.name };
+    await kube.patch(resourceTypeOf(this.story.engine.resource), key.namespace, key.name, {
+      metadata: { annotations },
+    });
   }
 
   /** One pass, with the real observation and the real steps. */
@@ -200,6 +225,8 @@ export class Teller<Spec, Told extends Story<Spec>> {
     // Of a pod that is deleted after the plan was made, the plan could not know.
     const ending = node.ending();
     await meanwhile?.();
+    const { hasAllData = this.story.isRecoverable } = this.story;
+    const mustStayWhole = plan.reason === 'MemberReplaced' && !meanwhile && hasAllData?.();
     for (const { step, subject, why, args } of plan.steps.slice(0, steps)) {
       const action = engine.steps[step];
       assert.ok(action, `there is no step ${step}`);
@@ -225,10 +252,11 @@ export class Teller<Spec, Told extends Story<Spec>> {
       if (step === 'setImage' && outcome === 'done') this.noteImage(`${subject} (${uid}) gets ${detail}`);
       if (outcome === 'moved') break;
     }
+    if (mustStayWhole && !hasAllData?.()) this.fail('a member that was needed is replaced');
     return plan;
   }
 
-  /** Nothing more happens from outside. */
+  /** Nothing more happens from outside. Nodes stay as they are. */
   async end(): Promise<void> {
     const { node, isAtGoal, isRecoverable, violations } = this.story;
     this.trace.push('* calm');

@@ -1,11 +1,18 @@
 import type { Command } from 'commander';
 import { engineOf, engines } from '../../../libs/engines/index.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
+import { isError, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
+import type { Kube } from '../../../libs/kube/kube.ts';
+import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
+import { nodeFact } from '../../../libs/members/facts/objects.ts';
+import { readClusters } from '../follow/clusters.ts';
 import { findPlace } from '../follow/place.ts';
+import { createClusterState } from '../follow/state.ts';
 import type { Foreseen, Looking } from '../foresee/foresee.ts';
 import { readManifests } from '../foresee/manifest.ts';
+import { affectedBy, type Outage, outageLines } from '../foresee/outage.ts';
 import { namespaceFrom } from '../records/arguments.ts';
 import { keysFrom, onlyKey } from '../records/keys.ts';
 import { planDeletion, planEdit } from '../remote/foreseer.ts';
@@ -16,6 +23,8 @@ import { openScreen } from '../show/screen.ts';
 interface PlanOptions {
   file?: string;
   delete?: string;
+  lose?: string;
+  drain?: string;
   namespace?: string;
   json?: true;
   approve?: true;
@@ -28,10 +37,15 @@ It shows each step in order, what serves meanwhile, and how it ends. If a rule b
 edit, it says which one. Nothing is changed. It asks the members how they are: from the
 installed Quorate's pod if you may exec there, and else from this machine.
 
+With --lose or --drain it reads the status of the clusters of all namespaces, or of the one
+given by -n, and shows which of them would fail over, degrade or stop.
+
 Examples:
   quorate plan -f changed.yaml
   ${exampleCluster.edited} | quorate plan -f -
-  quorate plan --delete ${exampleCluster.name}`;
+  quorate plan --delete ${exampleCluster.name}
+  quorate plan --lose zone-a
+  quorate plan --drain node-2`;
 
 export function addPlan(program: Command): void {
   program
@@ -39,6 +53,8 @@ export function addPlan(program: Command): void {
     .description('show what an edit would do before it is applied')
     .option('-f, --file <file>', 'the edited resource, YAML or JSON; - reads standard input')
     .option('--delete <key>', 'the deletion of a cluster instead: <engine>/<namespace>/<name> or <name>')
+    .option('--lose <node-or-zone>', 'the loss of a node or a zone instead, for all clusters')
+    .option('--drain <node>', 'the drain of a node instead, for all clusters')
     .option(
       '-n, --namespace <namespace>',
       'the namespace, if the file or the key names none (default: that of the kubeconfig)',
@@ -56,9 +72,12 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
   if (options.delete !== undefined && !keys.some(({ engine }) => engineOf(engine))) {
     command.error(`error: "${options.delete}" is no key; use <engine>/<namespace>/<name>`);
   }
-  if ((options.file === undefined) === (options.delete === undefined)) {
-    command.error('error: name a file with -f, or a cluster with --delete');
+  const { lose, drain } = options;
+  if ([options.file, options.delete, lose, drain].filter((each) => each !== undefined).length !== 1) {
+    command.error('error: name a file with -f, or a cluster with --delete, or a node with --lose or --drain');
   }
+  if (lose !== undefined) return planOutage({ lose }, options);
+  if (drain !== undefined) return planOutage({ drain }, options);
   const { kube: id, kubeconfigPath } = await findPlace(options.dir, options.kube);
   const kube = connectKube({ id, kubeconfigPath });
   const dryKube = connectKube({ id, kubeconfigPath, dryRun: true });
@@ -80,6 +99,39 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
   } finally {
     await Promise.all([kube.close(), dryKube.close()]);
   }
+}
+
+async function planOutage(outage: Outage, options: PlanOptions): Promise<void> {
+  const { kube: id, kubeconfigPath, namespaces } = await findPlace(options.dir, options.kube);
+  const kube = connectKube({
+    id,
+    kubeconfigPath,
+    namespaces: options.namespace ? [options.namespace] : namespaces,
+  });
+  try {
+    const state = createClusterState(engines);
+    await readClusters(kube, engines, state);
+    const affected = affectedBy(outage, state.clusters());
+    if (affected.length === 0) await refuseUnknown(kube, outage);
+    const screen = openScreen(process.stdout);
+    const lines = options.json
+      ? [JSON.stringify(affected, undefined, 2)]
+      : outageLines(affected, paintFor(process.stdout));
+    for (const line of lines) screen.line(line);
+  } finally {
+    await kube.close();
+  }
+}
+
+/** A typo must not read as "nothing is affected". */
+async function refuseUnknown(kube: Kube, outage: Outage): Promise<void> {
+  const nodes = await kube.list(resourceTypes.node).catch((error: unknown) => {
+    if (!isError(error, 'KUBE_FORBIDDEN')) throw error;
+  });
+  const [what, name] = 'lose' in outage ? ['node or zone', outage.lose] : ['node', outage.drain];
+  const isIt = (node: KubeObject) =>
+    node.metadata.name === name || ('lose' in outage && nodeFact(node).zone === name);
+  if (nodes && !nodes.items.some(isIt)) throw new QuorateError('KUBE_REFUSED', `there is no ${what} ${name}`);
 }
 
 function show(foreseen: readonly Foreseen[], { json, approve }: PlanOptions): void {

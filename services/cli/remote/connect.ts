@@ -6,7 +6,8 @@ import { connectKube } from '../../../libs/kube/client.ts';
 import { serviceAccountCredentials } from '../../../libs/kube/service-account.ts';
 import { readRun } from '../run-folder.ts';
 import { logTo } from '../show/log.ts';
-import { findInstalled, type Installed } from './installed.ts';
+import { findInstalled, type Installed, releaseNamespace } from './installed.ts';
+import { findLease, leaseWarning } from './leader.ts';
 
 /**
  * Gives this process the environment that a command has in Quorate's own pod: KUBECONFIG, NATS_URL and the release's settings. The
@@ -66,7 +67,11 @@ export async function connect(target: Target, needsRecords: boolean): Promise<vo
   process.once('exit', () => stop.abort());
   try {
     const kube = connectKube({ id: 'local', kubeconfigPath: process.env['KUBECONFIG'] });
-    found = await findInstalled(kube, namespace, AbortSignal.timeout(searchTimeoutMs));
+    const soon = AbortSignal.timeout(searchTimeoutMs);
+    const home = namespace ?? (await releaseNamespace(kube, soon));
+    const warning = leaseWarning(await findLease(kube, home, soon), home, Date.now());
+    if (warning) console.error(warning);
+    found = await findInstalled(kube, home, soon);
     if (!found) return;
     for (const name of adopted) if (found.settings[name]) process.env[name] ||= found.settings[name];
     if (!needsRecords) return;

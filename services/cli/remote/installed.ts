@@ -8,6 +8,7 @@ import { createTurns } from '../../../libs/service/turns.ts';
 import type { Foreseen } from '../foresee/foresee.ts';
 import type { Manifest } from '../foresee/manifest.ts';
 import { execIn, forwardPort } from './kubectl.ts';
+import { findLease, isHeldBy } from './leader.ts';
 
 /** A Quorate that its chart has installed, as it is reached from outside, with the permissions of the kubeconfig. */
 export interface Installed {
@@ -41,7 +42,7 @@ const unlessForbidden = (error: unknown): undefined => {
  * The namespace of the Helm release that owns the CRDs. Namespaces are not searched for Quorate's label: any tenant can put that on a
  * pod, and would be sent edits with their secrets. Only an administrator can annotate a CRD.
  */
-async function releaseNamespace(kube: ReadableKube, signal?: AbortSignal): Promise<string> {
+export async function releaseNamespace(kube: ReadableKube, signal?: AbortSignal): Promise<string> {
   const name = engines.map(({ resource }) => `${resource.plural}.${resource.group}`)[0] ?? '';
   const crd = await kube
     .get(resourceTypes.customResourceDefinition, undefined, name, signal)
@@ -63,10 +64,17 @@ export async function findInstalled(
       namespace,
       ...(inTime && { signal: inTime }),
     });
-    return items.filter(isRunning).flatMap(({ metadata: { name }, spec }) => {
-      const container = (spec as { containers: Container[] }).containers.find(isIt);
-      return container ? [{ container, pod: { namespace, name } }] : [];
-    })[0];
+    const lease = await findLease(kube, namespace, inTime);
+    // An idle standby has no history, and a pod on a lost node still counts as running.
+    const isStandby = ({ metadata }: KubeObject) =>
+      metadata.labels?.['app.kubernetes.io/component'] === 'standby';
+    const active = items.filter((pod) => isStandby(pod) && isHeldBy(lease, pod.metadata.name));
+    return (active.length > 0 ? active : items.filter((pod) => !isStandby(pod)))
+      .filter(isRunning)
+      .flatMap(({ metadata: { name }, spec }) => {
+        const container = (spec as { containers: Container[] }).containers.find(isIt);
+        return container ? [{ container, pod: { namespace, name } }] : [];
+      })[0];
   };
   // Of all containers, those of workers alone are told where Redis is.
   const isWorker = ({ env = [] }: Container) => env.some(({ name }) => name === 'REDIS_URL');

@@ -2,6 +2,7 @@ import type { StandingBlock } from '../../../libs/engine/blocked.ts';
 import type { Decision } from '../../../libs/engine/decision.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
+import type { Placement } from '../../../libs/members/nodes/survival.ts';
 
 /** What people are shown of one cluster. */
 export interface ClusterView {
@@ -41,7 +42,12 @@ export interface MemberView {
   role: string;
   address: string;
   restarts: number;
+  node?: string;
+  zone?: string;
 }
+
+/** E.g. `node-1 (zone-a)`; empty if it is not known. */
+export const placeOf = ({ node = '', zone }: MemberView): string => (zone ? `${node} (${zone})` : node);
 
 interface Status {
   phase?: string;
@@ -50,6 +56,7 @@ interface Status {
   members?: { ready?: string[]; unready?: string[] };
   conditions?: { type: string; status: string; reason?: string; message?: string }[];
   blocked?: StandingBlock;
+  placement?: Placement;
 }
 
 interface PodStatus {
@@ -93,8 +100,13 @@ export function viewCluster(
   const backups = (status.conditions ?? [])
     .filter(({ type }) => ['BackedUp', 'BackedUpContinuously', 'RestoreProven'].includes(type))
     .map(({ type, status: held, message = '' }) => ({ type, holds: held === 'True', message }));
+  // A zone is lost with its node, too, so the first of the two says enough.
+  const isNodeFatal = status.conditions?.some(
+    ({ type, status: held }) => type === 'SurvivesNodeLoss' && held === 'False',
+  );
+  const warned = ['VersionSupported', isNodeFatal ? 'SurvivesNodeLoss' : 'SurvivesZoneLoss'];
   const warnings = (status.conditions ?? [])
-    .filter(({ type, status: held }) => type === 'VersionSupported' && held === 'False')
+    .filter(({ type, status: held }) => warned.includes(type) && held === 'False')
     .map(({ message = '' }) => message);
   // A backup or a restore has no phase; how far it is stands beside the condition for which people wait.
   const progress = status.phase || status.conditions?.find(({ type }) => type === 'Complete')?.reason;
@@ -127,9 +139,12 @@ function viewMembers(
     const podStatus = (pod['status'] ?? {}) as PodStatus;
     const ready = isReady(podStatus) && pod.metadata.deletionTimestamp === undefined;
     const number = Number(pod.metadata.labels?.[labels.member]);
+    const { node, zone } = status.placement?.members.find((each) => each.name === name) ?? {};
     return {
       name,
       number: Number.isInteger(number) ? number : undefined,
+      ...(node && { node }),
+      ...(zone && { zone }),
       ready,
       state: pod.metadata.deletionTimestamp ? 'Terminating' : ready ? 'ready' : stateOf(podStatus),
       role: roles[name] ?? '',

@@ -1,5 +1,5 @@
 import { blockedLines } from '../../../libs/engine/blocked.ts';
-import type { ClusterView, MemberView } from './cluster.ts';
+import { type ClusterView, type MemberView, placeOf } from './cluster.ts';
 import type { Paint } from './paint.ts';
 
 /** Clusters with their members, aligned, as lines of text. Pure. */
@@ -35,6 +35,7 @@ function memberLines(members: readonly MemberView[], paint: Paint): string[] {
     member.state,
     member.role,
     member.address,
+    ...(members.some(({ node }) => node) ? [placeOf(member)] : []),
     member.restarts > 0 ? `${member.restarts} ${member.restarts === 1 ? 'restart' : 'restarts'}` : '',
   ]);
   return align(rows).map((cells, index) => {

@@ -24,6 +24,7 @@ export interface Change {
 const kinds: Record<string, { short: string[]; plural: string }> = {
   Pod: { short: ['pod', 'po'], plural: 'pods' },
   PersistentVolumeClaim: { short: ['pvc', 'persistentvolumeclaim'], plural: 'persistentvolumeclaims' },
+  Node: { short: ['node', 'no'], plural: 'nodes' },
   Service: { short: ['service', 'svc'], plural: 'services' },
   PodDisruptionBudget: { short: ['pdb', 'poddisruptionbudget'], plural: 'poddisruptionbudgets' },
 };
@@ -67,6 +68,9 @@ export function changeOf(event: EventEnvelope, previous: KubeObject | undefined)
 
 /** Of an object that appears: what a person asked for, which is in resources alone. */
 function begun({ data, type }: EventEnvelope): Difference[] {
+  // A node is told of only when it has changed.
+  if (data.kind === 'Node' && type === 'io.quorate.kube.modified')
+    return differences({}, { ...(data['spec'] as object), ...(data['status'] as object) });
   const isAsked = type === 'io.quorate.kube.added' && kinds[data.kind] === undefined;
   return isAsked ? differences({}, data['spec'] ?? {}, ['spec']) : [];
 }
@@ -86,10 +90,12 @@ interface Condition {
   message?: string;
 }
 
-const statusOf = (object: KubeObject) => (object['status'] ?? {}) as { conditions?: Condition[] };
+const statusOf = (object: KubeObject) =>
+  (object['status'] ?? {}) as { conditions?: Condition[]; placement?: object };
 
 function withoutConditions(object: KubeObject): object {
-  const { conditions, ...status } = statusOf(object);
+  // The placement follows from the pods, which tell of their own changes.
+  const { conditions, placement, ...status } = statusOf(object);
   return { ...object, status };
 }
 

@@ -26,6 +26,8 @@ export function chartArguments({ image, hasChartDefaults, fromRelease, helmArgum
     `image.repository=${image.slice(0, colon)}`,
     `image.tag=${image.slice(colon + 1)}`,
     'size=replicated',
+    // It would stand in for the services that these tests stop. real/nodes.test.ts has it.
+    'standby.enabled=false',
   ];
   return [
     'deploy/helm/quorate',

@@ -24,6 +24,12 @@
 {{- end }}
 {{- end }}
 
+{{/* Not empty where a standby is installed. Replicated services with a NATS and a Redis of the user's need none. */}}
+{{- define "quorate.hasStandby" -}}
+{{- $isEnabled := dig "standby" "enabled" true (.Values | toJson | fromJson) }}
+{{- if and $isEnabled (or (include "quorate.isSmall" .) (not .Values.nats.url) (not .Values.redis.url)) }}true{{ end }}
+{{- end }}
+
 {{/* The part whose pods run a service or a bundled server: itself, or the operator. Takes (list $ "nats"). */}}
 {{- define "quorate.host" -}}
 {{- if include "quorate.isSmall" (index . 0) }}operator{{ else }}{{ index . 1 }}{{ end }}

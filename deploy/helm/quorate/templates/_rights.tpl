@@ -31,7 +31,7 @@ automountServiceAccountToken: false
 {{- end }}
 {{- end }}
 
-{{/* A role and its binding to the service's account. */}}
+{{/* A role and its binding to the service's account, and to the standby's, which stands in for all services. */}}
 {{- define "quorate.role" -}}
 {{- $root := index .name 0 }}
 {{- range list .kind (print .kind "Binding") }}
@@ -55,8 +55,13 @@ roleRef:
   name: {{ include "quorate.clusterName" $.name }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "quorate.account" $.name }}
+    name: {{ include "quorate.account" ($.account | default $.name) }}
     namespace: {{ $root.Release.Namespace }}
+  {{- if and (include "quorate.hasStandby" $root) (ne (index $.name 1) "console") }}
+  - kind: ServiceAccount
+    name: {{ include "quorate.name" (list $root "standby") }}
+    namespace: {{ $root.Release.Namespace }}
+  {{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

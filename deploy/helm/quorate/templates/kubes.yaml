@@ -25,6 +25,11 @@ subjects:
   - kind: ServiceAccount
     name: {{ include "quorate.account" (list $ $service) }}
     namespace: {{ $.Release.Namespace }}
+  {{- if include "quorate.hasStandby" $ }}
+  - kind: ServiceAccount
+    name: {{ include "quorate.name" (list $ "standby") }}
+    namespace: {{ $.Release.Namespace }}
+  {{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -33,12 +33,17 @@
     {{- with .Values.tracing.endpoint }}
     {{- include "quorate.serverEgress" (list . nil (ternary 443 80 (hasPrefix "https:" .))) | nindent 4 }}
     {{- end }}
+{{- $workers := dict "worker" $worker }}
+{{- if include "quorate.hasStandby" . }}
+{{- $_ := set $workers "standby" (include "quorate.selector" (list $ "standby") | fromYaml) }}
+{{- end }}
+{{- range $part, $labels := $workers }}
 ---
-{{- include "quorate.networkPolicy" (list $ "worker" $worker) }}
+{{- include "quorate.networkPolicy" (list $ $part $labels) }}
   policyTypes: [Egress]
   egress:
-    {{- if not $isRedisBeside }}
-    {{- include "quorate.serverEgress" (list .Values.redis.url $redis 6379) | nindent 4 }}
+    {{- if or $.Values.redis.url (and (eq $part "worker") (not $isRedisBeside)) }}
+    {{- include "quorate.serverEgress" (list $.Values.redis.url $redis 6379) | nindent 4 }}
     {{- end }}
     # The members of the database clusters. Each database has ports of its own.
     - to:
@@ -46,10 +51,11 @@
           podSelector:
             matchLabels:
               app.kubernetes.io/managed-by: quorate
-    {{- if .Values.kubes.enabled }}
+    {{- if $.Values.kubes.enabled }}
     # Those of other Kubernetes clusters have no labels here, so everything is open.
     - {}
     {{- end }}
+{{- end }}
 {{- if not .Values.nats.url }}
 ---
 {{- include "quorate.networkPolicy" (list $ "nats" $nats) }}

@@ -3,6 +3,10 @@
 {{- end }}
 {{- define "quorate.watcher.clusterRules" }}
 {{- include "quorate.watcher.definitionRules" . }}
+# To begin a switchover when a node is cordoned.
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [list, watch]
 {{- end }}
 {{- if not (include "quorate.isSmall" .) }}
 {{ include "quorate.deployment" (dict

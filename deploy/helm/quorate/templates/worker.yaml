@@ -15,14 +15,19 @@
 {{- end }}
 {{- end }}
 {{- define "quorate.worker.clusterRules" }}
-# To tell a member that is down from one whose node is.
+# To know the zones of members, and which nodes are cordoned or lost.
 - apiGroups: [""]
   resources: [nodes]
+  verbs: [get, list]
+# To find the node of a local volume.
+- apiGroups: [""]
+  resources: [persistentvolumes]
   verbs: [get]
 {{- end }}
 {{- define "quorate.worker.environment" }}
 {{ include "quorate.redisSettings" . }}
 {{- include "quorate.digestSettings" . }}
+{{- include "quorate.leaseSettings" . }}
 - name: QUORATE_CONCURRENCY
   value: {{ .Values.worker.concurrency | quote }}
 - name: QUORATE_USAGE_MS

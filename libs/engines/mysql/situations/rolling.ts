@@ -59,7 +59,7 @@ export const rolling: Situation<World> = {
 };
 
 /** A group lets only a member of its lowest version lead. Without one the primary leaves, and the group elects another. */
-const heirOf = (primary: Living, replicas: Living[]): Living | undefined =>
+export const heirOf = (primary: Living, replicas: Living[]): Living | undefined =>
   replicas.find(({ said }) => compareVersions(said.version, primary.said.version) <= 0);
 
 /**

@@ -45,7 +45,12 @@ export const forming: Situation<World> = {
     const first = servers.find((server) => server.number === number);
     if (!first?.pod) {
       const why = 'the cluster begins with it';
-      return { message: `${name} is started: ${why}`, steps: createMember(world, number, 'first', why) };
+      // An earlier pod may have left a binding Secret without the CA that this one needs.
+      const steps = [
+        ...(world.services.length > 0 ? mendUnformed(world) : []),
+        ...createMember(world, number, 'first', why),
+      ];
+      return { message: `${name} is started: ${why}`, steps };
     }
     if (!isLeading(first))
       return {

@@ -1,5 +1,6 @@
 import type { Blocked } from '../../../engine/blocked.ts';
 import { labels } from '../../../kube/object.ts';
+import { whyLeaving } from '../../../members/nodes/state.ts';
 import { giveRole, takeRole } from '../../../members/roles.ts';
 import type { Decided, Situation } from '../../../members/world.ts';
 import {
@@ -60,7 +61,7 @@ export const takingOver: Situation<World> = {
     // One that is to end lets no client in any more, and may write for minutes before it does.
     const isEnding = primary?.pod?.deleting === true && typeof heirs !== 'string';
     if (hearing && !isHandingOver && !isEnding)
-      return wait(`${name} does not answer, but ${hearing.name} hears it`, [name], 1000);
+      return wait(`${name} does not answer, but ${hearing.name} hears it`, [name], 250);
 
     if (typeof heirs === 'string') {
       if (!isHandingOver) return withoutHeir(world, name, heirs);
@@ -84,8 +85,10 @@ export const takingOver: Situation<World> = {
 
 /** The one that has most has all that was confirmed. */
 function promoted(world: World, heirs: Settled[], before: string): Decided {
-  const [best, ...others] = heirs.toSorted((a, b) =>
-    isAhead(a.said.position, b.said.position) ? -1 : isAhead(b.said.position, a.said.position) ? 1 : 0,
+  const isLeaving = ({ pod }: Settled) => Number(whyLeaving(world, pod) !== undefined);
+  const leadOf = (a: Settled, b: Settled) => Number(isAhead(a.said.position, b.said.position));
+  const [best, ...others] = heirs.toSorted(
+    (a, b) => leadOf(b, a) - leadOf(a, b) || isLeaving(a) - isLeaving(b),
   );
   if (!best) throw new Error('nobody can take over');
   const why = `${best.name} takes over from ${before}: it has all that was confirmed`;

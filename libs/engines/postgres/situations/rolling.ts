@@ -1,10 +1,11 @@
 import type { Blocked } from '../../../engine/blocked.ts';
 import { isEnding } from '../../../members/facts/facts.ts';
+import { staying } from '../../../members/nodes/state.ts';
 import { lossBy, type Renewal, renew, renewalOf } from '../../../members/renewal.ts';
 import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
 import type { Decided, Situation } from '../../../members/world.ts';
 import { copying, isLeading, isLiving, type Server, type World } from '../group.ts';
-import { noteLeader, restart, turnAway, without } from '../plan-steps.ts';
+import { handOver, restart, without } from '../plan-steps.ts';
 
 /** Members are brought to another version or to a changed spec, one after another; and they leave. */
 
@@ -25,16 +26,10 @@ export const rolling: Situation<World> = {
     if (!server || !isLiving(server) || !notes?.leader) return undefined;
     const renewal = renewalIn(world, server);
     const because = renewal?.because ?? `${settingsFor(server).join(', ')} changed`;
-    const heirs = copying(world);
-    if (server === primary && heirs.length > 0) {
+    const heir = staying(world, copying(world)).at(-1) ?? copying(world).at(-1);
+    if (server === primary && heir) {
       const why = `${server.name} hands over, because ${because}`;
-      const leader = { ...notes.leader, heir: heirs[0]?.name ?? '' };
-      return {
-        message: why,
-        about: [server.name],
-        steps: [...noteLeader(world, leader, why), ...heirs.map((heir) => turnAway(heir, why))],
-        requeueAfterMs: 50,
-      };
+      return { message: why, about: [server.name], steps: handOver(world, heir, why), requeueAfterMs: 50 };
     }
     const blocked = server === primary && renewal && lossBy(world, server.pod, renewal);
     if (blocked) return heldBack(world, server, blocked);

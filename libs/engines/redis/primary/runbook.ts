@@ -21,6 +21,7 @@ import {
 } from '../../../members/situations/unstarted.ts';
 import { meanwhile, type Situation } from '../../../members/world.ts';
 import { kept } from '../kept.ts';
+import { whyIrreplaceable } from '../nodes.ts';
 import type { RedisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import type { RedisSaid } from '../said.ts';
@@ -32,6 +33,7 @@ import { growing } from '../situations/shards.ts';
 import { statusOf } from '../status.ts';
 import { announced, turned, turning, withTls } from '../tls.ts';
 import { groupOf, isLeading, type World } from './group.ts';
+import { survives, switchover } from './nodes.ts';
 import { primaryRole } from './plan-steps.ts';
 import { accompanied, alone, joining, leaving } from './situations/copying.ts';
 import { formed, forming, leaderOutdated, primaryLost } from './situations/leading.ts';
@@ -94,7 +96,7 @@ const runbook: Situation<World>[] = [
   ],
   ...kept([turning, podFinished, allLost, leaderOutdated, takingOver]),
   ...kept(found([joining, alone, accompanied, podsMissing, correcting, forming])),
-  ...kept(found([formed, versionProven, growing, leaving, configTaken])),
+  ...kept(found([formed, switchover, versionProven, growing, leaving, configTaken])),
   ...kept(found([passwordChanging, stranded, unready, turned, rolling, refused, kindKept, announced, well])),
 ];
 
@@ -104,4 +106,6 @@ export const plan = planBy<RedisSpec, RedisSaid, World>({
   see: (world) => ({ ...withTls(inItsKind(world, 1)), ...groupOf(world) }),
   runbook,
   status: statusOf,
+  survives,
+  whyIrreplaceable,
 });

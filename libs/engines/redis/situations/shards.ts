@@ -1,3 +1,4 @@
+import { isEnding } from '../../../members/facts/facts.ts';
 import { configTaken } from '../../../members/situations/config.ts';
 import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
 import { compareMinors } from '../../../members/versions.ts';
@@ -16,6 +17,7 @@ import {
   wantedNodes,
 } from '../ring.ts';
 import { countOf, hasSlot, shortId, slotCount } from '../said.ts';
+import { nextPair } from './pairing.ts';
 
 /** Whether there are as many shards and replicas as are wanted, and each has its share of the slots. */
 
@@ -32,7 +34,7 @@ const newShards = (world: World): Shard[] =>
     .map((primary) => ({ primary, replicas: world.ring.nodes.filter(({ of }) => of === primary.id) }));
 
 /**
- * An idle node becomes a replica of the shard that needs one most, if possible on another machine. A new shard has its replicas
+ * An idle node becomes a replica of the shard that needs one most, see pairing.ts. A new shard has its replicas
  * before it gets slots: it may be told to take no keys without.
  */
 export const joining: RedisSituation = {
@@ -47,10 +49,9 @@ export const joining: RedisSituation = {
       // It has keys of slots that are not its own yet.
       node.said.moving.length === 0;
     // Those first who copy one that is to copy another.
-    const node = ring.idle.filter(isLiving).findLast(isFree);
-    const needy = [...ring.shards, ...fresh]
-      .filter(({ primary, replicas }) => isLiving(primary) && replicas.length < spec.replicas)
-      .sort((a, b) => a.replicas.length - b.replicas.length || sharedWith(node, a) - sharedWith(node, b))[0];
+    const free = ring.idle.filter(isLiving).filter(isFree).toReversed();
+    const shards = [...ring.shards, ...fresh].filter(({ primary }) => isLiving(primary));
+    const { node, to: needy } = nextPair(world, shards, free) ?? {};
     if (!node || !needy) return undefined;
     const why = `node ${node.name}: copies ${needy.primary.name}, which has ${needy.replicas.length} of ${spec.replicas} replicas`;
     return {
@@ -61,9 +62,6 @@ export const joining: RedisSituation = {
     };
   },
 };
-
-const sharedWith = (node: Node | undefined, { primary, replicas }: Shard): number =>
-  [primary, ...replicas].filter(({ pod }) => pod?.nodeName === node?.pod?.nodeName).length;
 
 /**
  * A replica looks for its primary where it was when it last met it. Where that address has changed and it heard so from
@@ -201,6 +199,8 @@ export const leaving: RedisSituation = {
     const node = idle ?? beyond[0];
     // One with an open slot has keys that no other has.
     if (!node || moveIn(ring)) return undefined;
+    // One at a time.
+    if (world.pods.some((pod) => pod !== node.pod && isEnding(pod))) return undefined;
     const why = `node ${node.name}: not wanted any more, ${ring.nodes.length} nodes and ${wantedNodes(spec)} wanted`;
     const { pod, claim } = node;
     return {

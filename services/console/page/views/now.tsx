@@ -1,5 +1,6 @@
 import { Drawer, Stack, Table } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
+import { placeOf } from '../../../cli/show/cluster.ts';
 import type { KeptBackup } from '../../model/answers.ts';
 import type { Past } from '../../model/past.ts';
 import { backupConditions, type Picture } from '../../model/picture.ts';
@@ -27,6 +28,12 @@ export function NowView({ picture, backups, past, unread, lookBack }: NowProps) 
   const [about, setAbout] = useState<About>();
   const { members, margin, conditions, blocked } = picture;
   const ofBackups = conditions.filter(({ type }) => backupConditions.includes(type));
+  const places = [
+    ...Map.groupBy(
+      members.filter(({ node }) => node),
+      placeOf,
+    ),
+  ].map(([place, there]) => `${there.map(({ number }) => `#${number}`).join(', ')} on ${place}`);
   const askCondition = (condition: string) => setAbout({ condition });
   const last = (past?.records.length ?? 0) - 1;
   return (
@@ -36,6 +43,7 @@ export function NowView({ picture, backups, past, unread, lookBack }: NowProps) 
         <div className="column">
           <Panel title="Members" aside={<MarginMeter margin={margin} members={members} />}>
             <Members members={members} ask={(object) => setAbout({ object })} />
+            {places.length > 0 && <Quiet>{places.join(' · ')}</Quiet>}
           </Panel>
           <Panel title="Lately" className="last">
             {past ? (

@@ -278,8 +278,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. Short for a required pod anti-affinity by host
-                        name.
+                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
+                        Without it, members only prefer different nodes and zones.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -289,7 +289,8 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, e.g. over zones, as in a pod.
+                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
+                        zones.
                       type: array
                       items:
                         type: object
@@ -352,9 +353,10 @@ spec:
                         type: string
                         description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
                           False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. VersionSupported: False if the version is end of life.
-                          Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate
-                          cannot or will not go on."
+                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
+                          zone whose loss would stop it. VersionSupported: False if the version is end of
+                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
+                          Quorate cannot or will not go on."
                       status:
                         type: string
                         enum:
@@ -431,6 +433,80 @@ spec:
                       type: array
                       items:
                         type: string
+                placement:
+                  type: object
+                  properties:
+                    members:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          node:
+                            type: string
+                            description: Its node.
+                          zone:
+                            description: The zone of its node.
+                            type: string
+                        required:
+                          - name
+                          - node
+                      description: The members that have a node.
+                    nodes:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                          drain:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Switchover
+                              - Waits
+                              - Stopped
+                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
+                              cluster stops."
+                        required:
+                          - name
+                          - loss
+                          - drain
+                      description: The nodes that have members.
+                    zones:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          name:
+                            type: string
+                            description: Its name.
+                          loss:
+                            type: string
+                            enum:
+                              - Degraded
+                              - Failover
+                              - Stopped
+                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                        required:
+                          - name
+                          - loss
+                      description: The zones that have members.
+                  required:
+                    - members
+                    - nodes
+                    - zones
+                  description: Where the members run, and what the loss of each node and zone would do.
                 readyMembers:
                   description: How many members are ready.
                   type: integer

@@ -1,0 +1,38 @@
+import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
+import { type Survives, servingWithout } from '../../members/nodes/survival.ts';
+import { wantedNames } from '../../members/world.ts';
+import type { World } from './ring.ts';
+
+/** What Cassandra needs when a node is lost, for clients that write with QUORUM. Pure. */
+
+/** The lowest replication factor of the users' keyspaces; infinite without any. */
+const fewestCopies = ({ ring }: World): number =>
+  Math.min(...ring.members.map(({ said }) => said.fewestCopies ?? Number.POSITIVE_INFINITY));
+
+/** Two members may hold two replicas of a row, unless they are in one of at least three racks. */
+export const survives: Survives<World> = (world, lost) => {
+  const { pods, ring } = world;
+  const left = servingWithout(world, lost);
+  const away = wantedNames(world).filter((name) => !left.includes(name));
+  const racksOf = (names: string[]) =>
+    new Set(names.map((name) => pods.find((pod) => pod.name === name)?.group));
+  const isOneRack = racksOf(away).size === 1 && racksOf(wantedNames(world)).size >= 3;
+  return (
+    left.length >= 2 && fewestCopies(world) >= 3 && ring.lost.length === 0 && (away.length <= 1 || isOneRack)
+  );
+};
+
+export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
+  const others = wantedNames(world).filter((other) => other !== name);
+  if (
+    others.length === 0 ||
+    servingWithout(world, [name]).length < others.length ||
+    world.ring.lost.length > 0
+  )
+    return 'not all other members serve';
+  const { places = {} } = world.notes ?? {};
+  if (others.some((other) => !places[other] || places[other].replaces))
+    return 'another member is still joining';
+  if (world.notes?.leaving !== undefined) return 'a member is being decommissioned';
+  return fewestCopies(world) < 2 ? 'a keyspace has a replication factor of 1' : undefined;
+};

@@ -1,0 +1,35 @@
+import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
+import { majorityServes, type Survives } from '../../members/nodes/survival.ts';
+import { nameIn, numberIn, type Overview, type World } from './overview.ts';
+
+/** What Kafka needs when a node is lost. A broker moves the leadership of its partitions itself when it is evicted. Pure. */
+
+const keepsQuorum = (world: World, { voters }: Overview, lost: string[]): boolean =>
+  majorityServes(
+    world,
+    lost,
+    voters.map(({ number }) => nameIn(world, number)),
+  );
+
+/** Two brokers may hold two copies of a partition, unless they are in one of at least three racks. */
+export const survives: Survives<World> = (world, lost) => {
+  const { overview } = world;
+  if (!overview || !keepsQuorum(world, overview, lost)) return false;
+  const { brokers, zones = {}, partitions } = overview;
+  const gone = brokers.filter((number) => lost.includes(nameIn(world, number)));
+  const racksOf = (numbers: number[]) => new Set(numbers.map((number) => zones[number]));
+  const isOneRack = racksOf(gone).size === 1 && racksOf(brokers).size >= 3;
+  const isNeeded = (number: number) => partitions.needed[number] || partitions.sole?.[number];
+  return gone.length < brokers.length && (gone.length <= 1 || isOneRack) && !gone.some(isNeeded);
+};
+
+export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
+  const { overview } = world;
+  if (!overview || !keepsQuorum(world, overview, [name]))
+    return 'the other controllers are no majority that serves';
+  const { leaderless, firstLeaderless, sole, needed } = overview.partitions;
+  if (leaderless > 0) return `${leaderless} partitions have no leader, e.g. ${firstLeaderless}`;
+  const number = numberIn(world, { name });
+  if (sole?.[number]) return `it has the only in-sync replica of ${sole[number]} partitions`;
+  return needed[number] ? `${needed[number]} partitions would fall below min.insync.replicas` : undefined;
+};

@@ -1,0 +1,33 @@
+import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replace.ts';
+import { staying, whyLeaving } from '../../members/nodes/state.ts';
+import { majorityServes, type Survives } from '../../members/nodes/survival.ts';
+import type { Situation } from '../../members/world.ts';
+import type { World } from './group.ts';
+import { handOver } from './plan-steps.ts';
+
+/** What a replica set needs when a node is lost or drained. Pure. */
+
+export const survives: Survives<World> = (world, lost) =>
+  majorityServes(world, lost, world.set?.voters ?? []);
+
+export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
+  const { primary, set } = world;
+  if (!primary) return 'no primary serves';
+  return primary.name === name ? 'it is the primary' : whyNoMajority(world, name, set?.voters);
+};
+
+/** MongoDB chooses the next primary. One that has stepped down stands for no election for a minute. */
+export const switchover: Situation<World> = {
+  reason: 'Switchover',
+  decide(world) {
+    const { primary, members, set } = world;
+    const because = whyLeaving(world, primary?.pod);
+    const hasHeir = staying(world, members).some(
+      ({ name, said }) => said?.isCurrent && set?.voters.includes(name),
+    );
+    if (!primary || !because || !hasHeir || !survives(world, [primary.name]) || primary.pod.deleting)
+      return undefined;
+    const why = `switchover from ${primary.name}, because ${because}`;
+    return { message: why, steps: [handOver(primary, why)], requeueAfterMs: 500 };
+  },
+};

@@ -1,0 +1,39 @@
+import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replace.ts';
+import { staying, whyLeaving } from '../../members/nodes/state.ts';
+import type { Situation } from '../../members/world.ts';
+import type { World } from './group.ts';
+import { handOver } from './plan-steps.ts';
+import { heirOf } from './situations/rolling.ts';
+
+/** What a replication group needs when a node is lost or drained. Pure. */
+
+export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
+  const { primary, servers } = world;
+  if (!primary) return 'no primary serves';
+  if (primary.name === name && !primary.said.isMultiPrimary) return 'it is the primary';
+  return whyNoMajority(
+    world,
+    name,
+    servers.map((server) => server.name),
+  );
+};
+
+export const switchover: Situation<World> = {
+  reason: 'Switchover',
+  decide(world) {
+    const { primary, group } = world;
+    const because = whyLeaving(world, primary?.pod);
+    if (!primary || !because || primary.said.isMultiPrimary || primary.pod.deleting) return undefined;
+    // The group changes its primary only while it hears all its members.
+    const heir =
+      primary.said.group.every(({ isOnline }) => isOnline) && heirOf(primary, staying(world, group));
+    if (!heir) return undefined;
+    const why = `switchover from ${primary.name} to ${heir.name}, because ${because}`;
+    return {
+      message: why,
+      about: [primary.name],
+      steps: [handOver(primary, heir, why)],
+      requeueAfterMs: 100,
+    };
+  },
+};

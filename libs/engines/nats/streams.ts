@@ -1,0 +1,34 @@
+import type { Answer, ObserveContext } from '../../engine/contract.ts';
+import { answer } from '../../members/answer.ts';
+import type { Connect } from '../../members/engine.ts';
+import type { Facts } from '../../members/facts/facts.ts';
+import type { Member } from './member.ts';
+import type { StreamsFact } from './nodes.ts';
+import type { Said } from './rules.ts';
+
+/** Counts the streams of each member, but only while a member may have to be replaced. */
+export async function observeStreams(
+  { pods, members, nodes, resource }: Facts<Answer<Said>>,
+  { signal }: ObserveContext,
+  connect: Connect<Member>,
+): Promise<{ streams?: Answer<StreamsFact> }> {
+  const all = pods.ok ? pods.value : [];
+  const isNodeLost = Object.values(nodes).some(
+    (node) => node.ok && (!node.value?.ready || node.value.outOfService),
+  );
+  const answering = all.filter(({ name }) => members[name]?.ok);
+  const [first] = answering;
+  if (!first || !(isNodeLost || all.some(({ name }) => name === resource?.replace))) return {};
+  const at = (ip: string | null) => connect(ip ?? '', AbortSignal.any([signal, AbortSignal.timeout(1500)]));
+  const streams = await answer(async () => {
+    const lists = await Promise.all(answering.map(({ ip }) => at(ip).streams()));
+    const sizeOf = (some: string[][]) => new Set(some.flat()).size;
+    const without = answering.map(({ name }, index) => [name, sizeOf(lists.toSpliced(index, 1))]);
+    return {
+      count: await at(first.ip).countStreams(),
+      without: Object.fromEntries(without),
+      held: sizeOf(lists),
+    };
+  });
+  return { streams };
+}

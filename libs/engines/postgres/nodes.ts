@@ -1,0 +1,38 @@
+import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
+import { staying, whyLeaving } from '../../members/nodes/state.ts';
+import type { Survives } from '../../members/nodes/survival.ts';
+import type { Situation } from '../../members/world.ts';
+import { copying, isLeading, type World } from './group.ts';
+import { handOver } from './plan-steps.ts';
+
+/** What PostgreSQL needs when a node is lost or drained. Pure. */
+
+/** Whether enough replicas are left that one of them has every acknowledged write, see situations/leading.ts. */
+function canFailOver(world: World, lost: string[]): boolean {
+  const { followers = {}, copies } = world.notes?.leader ?? {};
+  const left = copying(world).filter(({ name }) => name in followers && !lost.includes(name));
+  return copies !== undefined && left.length > Object.keys(followers).length - copies;
+}
+
+export const survives: Survives<World> = (world, lost) =>
+  isLeading(world.primary) && (!lost.includes(world.primary.name) || canFailOver(world, lost));
+
+/** A replica has nothing that its primary lacks. */
+export const whyIrreplaceable: WhyIrreplaceable<World> = ({ primary, notes }, name) => {
+  if (primary?.name === name) return 'it is the primary';
+  if (!isLeading(primary) || primary.pod.deleting) return 'no primary serves';
+  return notes?.leader?.heir || notes?.successor ? 'a switchover or a major upgrade is under way' : undefined;
+};
+
+export const switchover: Situation<World> = {
+  reason: 'Switchover',
+  decide(world) {
+    const { primary, notes } = world;
+    const because = whyLeaving(world, primary?.pod);
+    const [heir] = staying(world, copying(world));
+    if (!because || !heir || !isLeading(primary) || notes?.successor || !canFailOver(world, []))
+      return undefined;
+    const why = `switchover from ${primary.name}, because ${because}`;
+    return { message: why, about: [primary.name], steps: handOver(world, heir, why), requeueAfterMs: 50 };
+  },
+};

@@ -1,0 +1,50 @@
+import type { PodFact } from '../../members/facts/facts.ts';
+import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
+import { staying, whyLeaving } from '../../members/nodes/state.ts';
+import type { Survives } from '../../members/nodes/survival.ts';
+import { handOver } from './plan-steps.ts';
+import { isLiving, type LivingNode, type RedisSituation, type Shard, type World } from './ring.ts';
+import { preStopSeconds } from './rules.ts';
+
+/** What Redis needs when a Kubernetes node is lost or drained. Pure. */
+
+const linkedIn = ({ replicas }: Shard): LivingNode[] =>
+  replicas.filter(isLiving).filter(({ said, pod }) => said.isLinked && !pod.deleting);
+
+/** A replica takes over only if a majority of the primaries votes for it. */
+export const survives: Survives<World> = ({ ring: { shards, isWhole } }, lost) => {
+  const headless = shards.filter(({ primary }) => !primary.said || lost.includes(primary.name));
+  const hasHeir = (shard: Shard) => linkedIn(shard).some(({ name }) => !lost.includes(name));
+  return isWhole && headless.length * 2 < shards.length && headless.every(hasHeir);
+};
+
+/** A replica has nothing that its primary lacks. It holds for one primary with its replicas, too. */
+export const whyIrreplaceable: WhyIrreplaceable<World> = ({ ring, notes }, name) => {
+  if (ring.shards.some(({ primary }) => primary.name === name)) return 'it is a primary';
+  const isSettled = ring.isWhole && ring.isAgreed && ring.hidden === 0 && notes?.leader?.heir === undefined;
+  const areServing = ring.shards.every(({ primary }) => primary.said?.of === null && !primary.pod?.deleting);
+  if (!isSettled || !areServing) return 'not all primaries serve';
+  return ring.nodes.some(({ said }) => said?.moving.length) ? 'a slot is being moved' : undefined;
+};
+
+/** Why this primary is to hand over. An evicted one can, for as long as its `preStop` hook waits. */
+export function whyHandOver(world: World, pod: PodFact): string | undefined {
+  if (!pod.deleting) return whyLeaving(world, pod);
+  const hasTime = pod.hasPreStop && (pod.endsByMs ?? 0) - world.nowMs > preStopSeconds * 1000;
+  return hasTime ? 'its pod is terminating' : undefined;
+}
+
+export const switchover: RedisSituation = {
+  reason: 'Switchover',
+  decide(world) {
+    for (const shard of world.ring.isWhole ? world.ring.shards : []) {
+      const { primary } = shard;
+      const because = isLiving(primary) && whyHandOver(world, primary.pod);
+      const [heir] = staying(world, linkedIn(shard));
+      if (!because || !heir) continue;
+      const why = `switchover from ${primary.name} to ${heir.name}, because ${because}`;
+      return { message: why, about: [primary.name], steps: [handOver(heir, why)], requeueAfterMs: 300 };
+    }
+    return undefined;
+  },
+};

@@ -1,0 +1,36 @@
+import { staying } from '../../../members/nodes/state.ts';
+import type { Survives } from '../../../members/nodes/survival.ts';
+import type { Situation } from '../../../members/world.ts';
+import { whyHandOver } from '../nodes.ts';
+import { copying, isLeading, type World } from './group.ts';
+import { letLead } from './plan-steps.ts';
+
+/** What one primary with its replicas needs when a Kubernetes node is lost or drained. Pure. */
+
+/** A failover needs every replica, because any of them may be the only one that has a write. */
+export const survives: Survives<World> = (world, lost) => {
+  const { primary, notes } = world;
+  if (!isLeading(primary)) return false;
+  if (!lost.includes(primary.name)) return true;
+  const left = copying(world).filter(({ name }) => !lost.includes(name));
+  const { followers = {}, history } = notes?.leader ?? {};
+  return (
+    history !== undefined && Object.keys(followers).every((name) => left.some((each) => each.name === name))
+  );
+};
+
+export const switchover: Situation<World> = {
+  reason: 'Switchover',
+  decide(world) {
+    const { primary, notes, resource } = world;
+    if (!isLeading(primary) || !notes?.leader) return undefined;
+    // Nobody takes over from a primary that ends in the middle of it, and an eviction follows a cordon at once.
+    const isSafe = primary.pod.hasPreStop || resource.replace === primary.name;
+    const because = isSafe && whyHandOver(world, primary.pod);
+    const [heir] = staying(world, copying(world));
+    if (!because || !heir) return undefined;
+    const why = `switchover from ${primary.name} to ${heir.name}, because ${because}`;
+    const steps = letLead(world, primary, heir, notes.leader, why);
+    return { message: why, about: [primary.name], steps, requeueAfterMs: 100 };
+  },
+};

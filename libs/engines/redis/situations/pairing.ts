@@ -1,0 +1,153 @@
+import { hostOf, nodeOf, staying } from '../../../members/nodes/state.ts';
+import { follow, handOver } from '../plan-steps.ts';
+import {
+  isLiving,
+  type LivingNode,
+  type Node,
+  type RedisSituation,
+  type Shard,
+  type World,
+} from '../ring.ts';
+
+/** Which replica copies which primary, so that no Kubernetes node or zone has a whole shard. Pure. */
+
+/** How many pairs of these members share a node, and then a zone, as one number. Less is better. */
+function exposureOf(world: World, members: Node[]): number {
+  const pods = members.flatMap(({ pod }) => pod ?? []);
+  const pairsIn = (places: (string | undefined)[]) =>
+    places.flatMap((place, index) => places.slice(0, index).filter((other) => other && other === place))
+      .length;
+  return (
+    1000 * pairsIn(pods.map((pod) => hostOf(world, pod))) +
+    pairsIn(pods.map((pod) => nodeOf(world, pod)?.zone))
+  );
+}
+
+interface Move {
+  node: Node;
+  to: Shard;
+}
+
+/** Two replicas of different shards that are better off in each other's place; first the one whose shard is more exposed. */
+function betterSwap(
+  world: World,
+  shards: Shard[],
+  mayMove: (node: Node) => boolean,
+): [Move, Move] | undefined {
+  const exposure = ({ primary, replicas }: Shard, out?: Node, into?: Node) =>
+    exposureOf(world, [primary, ...replicas.map((node) => (node === out && into ? into : node))]);
+  for (const one of shards.filter((shard) => exposure(shard) > 0).sort((a, b) => exposure(b) - exposure(a)))
+    for (const node of one.replicas.filter(mayMove))
+      for (const other of shards.filter((shard) => shard !== one))
+        for (const counterpart of other.replicas.filter(mayMove))
+          if (
+            exposure(one, node, counterpart) + exposure(other, counterpart, node) <
+            exposure(one) + exposure(other)
+          )
+            return [
+              { node, to: other },
+              { node: counterpart, to: one },
+            ];
+  return undefined;
+}
+
+/** Pairs all free nodes with the shards that lack replicas, over all shards at once. Returns where the first of them goes. */
+export function nextPair(
+  world: World,
+  shards: Shard[],
+  free: LivingNode[],
+): { node: LivingNode; to: Shard } | undefined {
+  const planned = shards.map(({ primary, replicas }): Shard => ({ primary, replicas: [...replicas] }));
+  for (const node of free) {
+    const added = ({ primary, replicas }: Shard) =>
+      exposureOf(world, [primary, ...replicas, node]) - exposureOf(world, [primary, ...replicas]);
+    const [needy] = planned
+      .filter(({ replicas }) => replicas.length < world.spec.replicas)
+      .sort((a, b) => a.replicas.length - b.replicas.length || added(a) - added(b));
+    needy?.replicas.push(node);
+  }
+  const isFree = (node: Node) => free.some((each) => each === node);
+  for (let swap = betterSwap(world, planned, isFree); swap; swap = betterSwap(world, planned, isFree)) {
+    const [one, other] = swap;
+    one.to.replicas = one.to.replicas.with(one.to.replicas.indexOf(other.node), one.node);
+    other.to.replicas = other.to.replicas.with(other.to.replicas.indexOf(one.node), other.node);
+  }
+  const [node] = free;
+  const to = node && shards[planned.findIndex(({ replicas }) => replicas.includes(node))];
+  return node && to && { node, to };
+}
+
+/** The second half of a swap, once the replica that came first has its data. It comes before anybody leaves for being too many. */
+export const replicaMoved: RedisSituation = {
+  reason: 'ReplicaMoving',
+  decide(world) {
+    const { ring, spec } = world;
+    const from = ring.shards.find(({ replicas }) => replicas.length > spec.replicas);
+    const to = ring.shards.find(
+      ({ primary, replicas }) => isLiving(primary) && replicas.length < spec.replicas,
+    );
+    const living = from?.replicas.filter(isLiving).filter(({ pod }) => !pod.deleting) ?? [];
+    if (!from || !to || living.length === 0) return undefined;
+    const exposure = (node: Node) =>
+      exposureOf(world, [to.primary, ...to.replicas, node]) +
+      exposureOf(world, [from.primary, ...from.replicas.filter((each) => each !== node)]);
+    const [node] = living.sort((a, b) => exposure(a) - exposure(b));
+    const why = `node ${node?.name}: copies ${to.primary.name}, because ${from.primary.name} has a replica too many`;
+    if (!node || living.some((each) => each !== node && !each.said.isLinked))
+      return { message: `${why}; waiting until the others have its data`, requeueAfterMs: 500 };
+    return {
+      message: why,
+      about: [to.primary.name],
+      steps: [follow(node, to.primary, why)],
+      requeueAfterMs: 500,
+    };
+  },
+};
+
+/** A shard is without one replica meanwhile, so not where writes need that. */
+export const pairsRepaired: RedisSituation = {
+  reason: 'ReplicaMoving',
+  decide(world) {
+    const needsReplicas = Object.keys(world.spec.config ?? {}).some((name) =>
+      /^min-(replicas|slaves)-to-write$/.test(name),
+    );
+    const [move] = (!needsReplicas && betterSwap(world, world.ring.shards, isLiving)) || [];
+    if (!move || !isLiving(move.node)) return undefined;
+    const { node, to } = move;
+    const why = `node ${node.name}: copies ${to.primary.name}, because it shares a Kubernetes node or zone with another member of its shard`;
+    return {
+      message: why,
+      about: [to.primary.name],
+      steps: [follow(node, to.primary, why)],
+      requeueAfterMs: 500,
+    };
+  },
+};
+
+/** After failovers, one Kubernetes node or zone may have half of the primaries. No replica would be elected after its loss. */
+export const primariesSpread: RedisSituation = {
+  reason: 'Switchover',
+  decide(world) {
+    const { shards } = world.ring;
+    const primaries = shards.map(({ primary }) => primary);
+    const hasHalf = ({ pod }: Node) => {
+      const sharing = primaries.filter(
+        ({ pod: other }) =>
+          pod &&
+          other &&
+          (hostOf(world, other) === hostOf(world, pod) ||
+            (nodeOf(world, pod)?.zone ?? null) === nodeOf(world, other)?.zone),
+      );
+      return sharing.length * 2 >= primaries.length;
+    };
+    for (const { primary, replicas } of shards.filter((shard) => hasHalf(shard.primary))) {
+      const isBetter = (node: Node) =>
+        exposureOf(world, primaries.with(primaries.indexOf(primary), node)) < exposureOf(world, primaries);
+      const heir = staying(world, replicas.filter(isLiving)).find(isBetter);
+      if (!heir) continue;
+      const why = `switchover from ${primary.name} to ${heir.name}, because its Kubernetes node or zone has half of the primaries`;
+      return { message: why, about: [primary.name], steps: [handOver(heir, why)], requeueAfterMs: 500 };
+    }
+    return undefined;
+  },
+};

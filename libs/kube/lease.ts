@@ -1,0 +1,69 @@
+import type { Kube } from './kube.ts';
+import { apiVersionOf, type KubeObject, resourceTypes } from './object.ts';
+
+/** A Lease of `coordination.k8s.io`, as leader election uses it. */
+
+/** Who asks the holder to release the Lease. */
+const wantedAnnotation = 'quorate.io/wanted-by';
+
+export interface LeaseState {
+  /** Empty if it was released, or never held. */
+  holder: string;
+  /** Absent if it was never held. */
+  renewTime: string | undefined;
+  isWanted: boolean;
+  resourceVersion: string;
+}
+
+export function leaseStateOf({ metadata, spec }: KubeObject): LeaseState {
+  const { holderIdentity = '', renewTime } = (spec ?? {}) as { holderIdentity?: string; renewTime?: string };
+  return {
+    holder: holderIdentity,
+    renewTime: renewTime ?? undefined,
+    isWanted: metadata.annotations?.[wantedAnnotation] !== undefined,
+    resourceVersion: metadata.resourceVersion ?? '',
+  };
+}
+
+/** Each method throws as the verbs of `Kube` do. */
+export interface Lease {
+  read(): Promise<LeaseState | undefined>;
+  /** Takes, renews or (with an empty holder) releases it. Throws KUBE_CONFLICT or KUBE_EXISTS unless it is still as `seen`. */
+  write(seen: LeaseState | undefined, holder: string): Promise<void>;
+  want(by: string): Promise<void>;
+}
+
+/** `path`: `<namespace>/<name>`. */
+export function leaseAt(kube: Kube, path: string, durationMs: number): Lease {
+  const [namespace = '', name = ''] = path.split('/');
+  const type = resourceTypes.lease;
+  const soon = () => AbortSignal.timeout(durationMs / 2);
+  return {
+    async read() {
+      const found = await kube.get(type, namespace, name, soon());
+      return found && leaseStateOf(found);
+    },
+    async write(seen, holderIdentity) {
+      // The API takes microseconds alone.
+      const renewTime = new Date().toISOString().replace('Z', '000Z');
+      const spec = { holderIdentity, renewTime, leaseDurationSeconds: Math.ceil(durationMs / 1000) };
+      if (!seen) {
+        const metadata = { namespace, name, labels: { 'app.kubernetes.io/name': 'quorate' } };
+        await kube.create(type, { apiVersion: apiVersionOf(type), kind: type.kind, metadata, spec }, soon());
+        return;
+      }
+      const annotations = seen.holder === holderIdentity ? {} : { [wantedAnnotation]: null };
+      const metadata = { resourceVersion: seen.resourceVersion, annotations };
+      await kube.patch(type, namespace, name, { metadata, spec }, soon());
+    },
+    async want(by) {
+      await kube.patch(
+        type,
+        namespace,
+        name,
+        { metadata: { annotations: { [wantedAnnotation]: by } } },
+        soon(),
+      );
+    },
+  };
+}

@@ -1,0 +1,162 @@
+import type { Step } from '../../engine/contract.ts';
+import type { Cause } from '../causes.ts';
+import { durationMs } from '../duration.ts';
+import { isKept, type PodFact } from '../facts/facts.ts';
+import { keepClaim } from '../keep-until.ts';
+import { isOpen } from '../notes.ts';
+import { defaultKeep, keepUntilText } from '../objects/claim.ts';
+import { takeClaim } from '../outliving.ts';
+import { servesIn } from '../serving.ts';
+import { deletePod } from '../steps/plan.ts';
+import { claimOfPod, type Decided, type World } from '../world.ts';
+import { hostOf, nodeOf } from './state.ts';
+import { majorityServes, servingWithout } from './survival.ts';
+
+/**
+ * Gives up a member whose node is lost, or that a person wants replaced. Its PVC is set aside and its pod is deleted. The runbook
+ * then finds a member without data, and adds a new one under a new name. So the old volume is never mounted a second time, and the
+ * database itself shuts out an old process that was only cut off. Pure.
+ */
+
+/** Why the other members do not provably hold all data of this one; `undefined` if they do. */
+export type WhyIrreplaceable<Where = World> = (world: Where, name: string) => string | undefined;
+
+/** For databases whose members vote: a majority has every committed write. */
+export const whyNoMajority = (
+  world: World,
+  name: string,
+  voters: string[] | undefined,
+): string | undefined =>
+  voters && majorityServes(world, [name], voters) ? undefined : 'the others are no majority that serves';
+
+/** Longer than a reboot or an OS upgrade takes, after which a member returns with its data. */
+export const defaultReplaceAfter = '30m';
+
+export interface Replacements {
+  /** What is done now, instead of what the runbook decides. */
+  decided?: Decided;
+  /** What is done beside that. */
+  steps: Step[];
+  /** Replacements that are due and refused. */
+  causes: Cause[];
+  /** When a NotReady node has been waited for long enough, in milliseconds from now. */
+  dueMs: number;
+}
+
+export function replacementsIn<Where extends World>(
+  world: Where,
+  whyIrreplaceable: WhyIrreplaceable<Where> | undefined,
+): Replacements {
+  const { pods, notes, template, resource, nowMs } = world;
+  const isLeftAlone = !isOpen(notes) || template.paused || resource.replacement !== undefined;
+  if (isLeftAlone || !whyIrreplaceable) return { steps: [], causes: [], dueMs: Number.POSITIVE_INFINITY };
+  const wanted = pods.flatMap((pod) => {
+    const due = dueOf(world, pod);
+    return due ? [{ pod, ...due }] : [];
+  });
+  const judged = wanted
+    .filter(({ atMs }) => atMs <= nowMs)
+    .map((each) => ({
+      ...each,
+      refusal: whyNotNow(world, each.pod) ?? whyIrreplaceable(world, each.pod.name),
+    }));
+  const allowed = judged.filter(({ refusal }) => refusal === undefined);
+  // A finalizer may keep such a pod for good, and the runbook must go on.
+  const leftOver = allowed.filter(({ pod }) => pod.deleting && !isKept(claimOfPod(world, pod)));
+  const next = allowed.find((each) => !leftOver.includes(each));
+  const decided = interrupted(world, whyIrreplaceable) ?? (next && giveUp(world, next.pod, next.because));
+  return {
+    ...(decided && { decided }),
+    steps: leftOver.map(({ pod, because }) => ({
+      ...deletePod(pod, `pod ${pod.name}: deleted by force, because ${because}`, { force: true }),
+      independent: true,
+    })),
+    causes: judged.flatMap(({ pod, because, atMs, refusal }): Cause[] =>
+      refusal === undefined
+        ? []
+        : [
+            {
+              reason: 'ReplacementRefused',
+              object: pod.name,
+              problem: `${because}, and it is not replaced: ${refusal}`,
+              action: 'bring the missing members or nodes back, or restore a backup',
+              sinceMs: atMs,
+            },
+          ],
+    ),
+    dueMs: Math.min(...wanted.filter(({ atMs }) => atMs > nowMs).map(({ atMs }) => atMs - nowMs)),
+  };
+}
+
+/** When this member is to be replaced, and why. */
+function dueOf(world: World, pod: PodFact): { atMs: number; because: string } | undefined {
+  const { template, resource } = world;
+  const [node, host] = [nodeOf(world, pod), hostOf(world, pod)];
+  const isLost = node === null || node?.ready === false || node?.outOfService === true;
+  const isGivenUp = pod.claimName !== null && !isKept(claimOfPod(world, pod));
+  if ((pod.deleting || isGivenUp) && !isLost) return undefined;
+  if (resource.replace === pod.name) return { atMs: 0, because: 'its replacement was requested' };
+  if (!isLost || template.replaceAfter === 'never' || answers(world, pod)) return undefined;
+  // Kubernetes deletes the pods of such a node. Only the next pod shows whether the volume can move.
+  if (pod.nodeName === null && (node === null || node?.outOfService)) {
+    const fate = node === null ? 'is deleted' : 'is out of service';
+    return { atMs: 0, because: `its volume is on node ${host}, which ${fate}` };
+  }
+  if (!node || node.ready) return undefined;
+  const after = template.replaceAfter ?? defaultReplaceAfter;
+  return {
+    atMs: node.sinceMs + (durationMs(after) ?? 0),
+    because: `its node ${host} is NotReady for ${after}`,
+  };
+}
+
+/** Only the kubelet may have failed. Kubernetes marks the pod unready then, so its own answer counts. */
+function answers({ facts, rules }: World, { name }: PodFact): boolean {
+  const said = facts.members[name];
+  return said !== undefined && (said.ok === true || rules.role?.(said) !== undefined);
+}
+
+/** A member that serves is only taken away from a cluster at full strength. */
+const whyNotNow = (world: World, pod: PodFact): string | undefined =>
+  servesIn(world, pod) &&
+  servingWithout(world, []).length < Math.max(world.template.members, world.pods.length)
+    ? 'not all other members serve'
+    : undefined;
+
+function giveUp(world: World, pod: PodFact, because: string): Decided {
+  const claim = claimOfPod(world, pod);
+  const untilMs = world.nowMs + (durationMs(world.template.keepAfterDelete ?? defaultKeep) ?? 0);
+  const why = `${pod.name} is replaced: ${because}, and the other members hold all data`;
+  const isSetAside = claim !== undefined && !claim.deleting;
+  return {
+    message: isSetAside ? `${why}. Its PVC is kept until ${keepUntilText(untilMs)}` : why,
+    // The PVC first, or the next reconcile would start a pod on it again.
+    steps: [...(isSetAside ? [keepClaim(claim, untilMs, why, true)] : []), endPod(world, pod, why)],
+    requeueAfterMs: 300,
+  };
+}
+
+/** No kubelet confirms the end of a pod on a NotReady node. */
+const endPod = (world: World, pod: PodFact, why: string): Step => ({
+  ...deletePod(pod, `pod ${pod.name}: ${why}`, nodeOf(world, pod)?.ready === false ? { force: true } : {}),
+  disruptive: true,
+});
+
+/** A worker died between the two steps. If the member is needed again by now, it gets its PVC back. */
+function interrupted<Where extends World>(
+  world: Where,
+  whyIrreplaceable: WhyIrreplaceable<Where>,
+): Decided | undefined {
+  const claims = world.facts.claims.ok ? world.facts.claims.value : [];
+  for (const pod of world.pods.filter(({ deleting }) => !deleting)) {
+    const claim = claims.find(({ name }) => name === pod.claimName);
+    if (!claim || claim.ownerUid !== null || claim.keepUntilMs === undefined || claim.deleting) continue;
+    const refusal = whyNotNow(world, pod) ?? whyIrreplaceable(world, pod.name);
+    const why = refusal
+      ? `${pod.name} is not replaced: ${refusal}`
+      : `${pod.name} is replaced: its PVC is set aside`;
+    const step = refusal ? takeClaim(world, claim, undefined, why) : endPod(world, pod, why);
+    return { message: why, steps: [step], requeueAfterMs: 300 };
+  }
+  return undefined;
+}

@@ -1,0 +1,45 @@
+import type { Engine } from '../../engine/contract.ts';
+import type { NodeFact, PodFact } from '../facts/facts.ts';
+import type { World } from '../world.ts';
+
+/** What is known of the node of a member. Pure. */
+
+/** On the resource: the name of a member that is to be replaced. A name is never used again, so the annotation may stay. */
+export const replaceAnnotation = 'quorate.io/replace';
+
+/** Whether members of this engine are ever replaced. Its spec has `replaceAfter` then. */
+export const canReplace = ({ resource }: Pick<Engine, 'resource'>): boolean =>
+  'replaceAfter' in ((resource.spec as { shape?: object }).shape ?? {});
+
+type Seen = Pick<World, 'facts'>;
+
+/** The node that it runs on. For a Pending pod, the node of its local volume. */
+export const hostOf = ({ facts }: Seen, { nodeName, name }: PodFact): string | undefined =>
+  nodeName ?? facts.volumeNodes?.[name];
+
+/** `null` if that node is deleted; `undefined` if there is none, or it could not be read. */
+export function nodeOf(world: Seen, pod: PodFact): NodeFact | null | undefined {
+  const answer = world.facts.nodes[hostOf(world, pod) ?? ''];
+  return answer?.ok ? answer.value : undefined;
+}
+
+export const isCordoned = (world: Seen, pod: PodFact): boolean => nodeOf(world, pod)?.cordoned === true;
+
+/** Why this member should not lead; `undefined` if it may. */
+export function whyLeaving(world: Seen, pod: PodFact | undefined): string | undefined {
+  if (!pod) return undefined;
+  if (world.facts.resource?.replace === pod.name) return 'it is to be replaced';
+  return isCordoned(world, pod) ? `its node ${hostOf(world, pod)} is cordoned` : undefined;
+}
+
+/** Those of these members that a switchover may choose. */
+export const staying = <Member extends { pod: PodFact | undefined }>(
+  world: Seen,
+  members: Member[],
+): Member[] => members.filter(({ pod }) => pod && !pod.deleting && whyLeaving(world, pod) === undefined);
+
+/** Whether it is a primary or a leader, by its own word. */
+export function leads({ rules, facts }: Pick<World, 'rules' | 'facts'>, { name }: PodFact): boolean {
+  const said = facts.members[name];
+  return said !== undefined && /^(primary|leader)$/i.test(rules.role?.(said) ?? '');
+}

@@ -1,0 +1,150 @@
+import { z } from 'zod';
+import type { Condition } from '../../engine/contract.ts';
+import type { PodFact } from '../facts/facts.ts';
+import { isOpen } from '../notes.ts';
+import { neededOf, servesIn } from '../serving.ts';
+import { type World, wantedNames } from '../world.ts';
+import { hostOf, isCordoned, leads, nodeOf } from './state.ts';
+
+/** What the loss or the drain of a node or zone would do to a cluster as it is now. Pure. */
+
+/** Whether the database serves again, without a person, if these members fail at the same moment. */
+export type Survives<Where = World> = (world: Where, lost: string[]) => boolean;
+
+/** The names of the members that would still serve. */
+export const servingWithout = (world: World, lost: string[]): string[] =>
+  world.pods.filter((pod) => servesIn(world, pod) && !lost.includes(pod.name)).map(({ name }) => name);
+
+export const enoughServe: Survives = (world, lost) =>
+  servingWithout(world, lost).length >= neededOf(world.rules, wantedNames(world).length);
+
+export const majorityServes = (world: World, lost: string[], voters: string[]): boolean =>
+  servingWithout(world, lost).filter((name) => voters.includes(name)).length * 2 > voters.length;
+
+const loss = z
+  .enum(['Degraded', 'Failover', 'Stopped'])
+  .describe('If it is lost: the cluster serves on with fewer members, fails over, or stops.');
+
+const drain = z
+  .enum(['Degraded', 'Switchover', 'Waits', 'Stopped'])
+  .describe(
+    'If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the cluster stops.',
+  );
+
+const name = z.string().describe('Its name.');
+
+export const placementSchema = z
+  .object({
+    members: z
+      .array(
+        z.object({
+          name,
+          node: z.string().describe('Its node.'),
+          zone: z.string().optional().describe('The zone of its node.'),
+        }),
+      )
+      .describe('The members that have a node.'),
+    nodes: z.array(z.object({ name, loss, drain })).describe('The nodes that have members.'),
+    zones: z.array(z.object({ name, loss })).describe('The zones that have members.'),
+  })
+  .describe('Where the members run, and what the loss of each node and zone would do.');
+
+export type Placement = z.infer<typeof placementSchema>;
+
+const namesOf = (pods: PodFact[]): string[] => pods.map((pod) => pod.name);
+
+/** Sorted by place. */
+function groupedBy(pods: PodFact[], placeOf: (pod: PodFact) => string | undefined): [string, PodFact[]][] {
+  const places = [...new Set(pods.flatMap((pod) => placeOf(pod) ?? []))].sort();
+  return places.map((place) => [place, pods.filter((pod) => placeOf(pod) === place)]);
+}
+
+export function placementOf<Where extends World>(world: Where, survives: Survives<Where>): Placement {
+  const { pods } = world;
+  const zoneOf = (pod: PodFact) => nodeOf(world, pod)?.zone;
+  const lossOf = (lost: PodFact[]): z.infer<typeof loss> => {
+    if (!survives(world, namesOf(lost))) return 'Stopped';
+    return lost.some((pod) => leads(world, pod)) ? 'Failover' : 'Degraded';
+  };
+  const drainOf = (there: PodFact[]): z.infer<typeof drain> => {
+    const isAllowed = isWithinBudgets(world, there);
+    const outcome = lossOf(there);
+    if (outcome === 'Stopped') return isAllowed ? 'Stopped' : 'Waits';
+    if (!isAllowed && !othersServe(world, there)) return 'Waits';
+    return outcome === 'Failover' ? 'Switchover' : 'Degraded';
+  };
+  return {
+    members: pods.flatMap((pod) => {
+      const [node, zone] = [hostOf(world, pod), zoneOf(pod)];
+      return node === undefined ? [] : { name: pod.name, node, ...(zone && { zone }) };
+    }),
+    nodes: groupedBy(pods, (pod) => hostOf(world, pod)).map(([node, there]) => ({
+      name: node,
+      loss: lossOf(there),
+      drain: drainOf(there),
+    })),
+    zones: groupedBy(pods, zoneOf).map(([zone, there]) => ({ name: zone, loss: lossOf(there) })),
+  };
+}
+
+/** Whether the PDBs let all these pods be evicted at once. */
+const isWithinBudgets = ({ budgets, pods, cluster }: World, evicted: PodFact[]): boolean =>
+  budgets.every(({ name: budget, shape }) => {
+    const covered = pods.filter(({ group }) => [cluster.name, `${cluster.name}-${group}`].includes(budget));
+    const left = covered.filter((pod) => pod.ready && !pod.deleting && !evicted.includes(pod));
+    return left.length >= Number(shape.minAvailable ?? 0);
+  });
+
+const othersServe = (world: World, but: PodFact[]): boolean =>
+  servingWithout(world, namesOf(but)).length + but.length >= world.template.members;
+
+/**
+ * The pods that the PDB lets go although a member is missing. An evicted member with a local volume stays Pending until its node is
+ * uncordoned, so without this the drain of a node with two members would never end. Only if the cluster serves on without a failover.
+ */
+export function drainable<Where extends World>(world: Where, survives: Survives<Where>): string[] {
+  const cordoned = world.pods.filter((pod) => isCordoned(world, pod));
+  const waiting = cordoned.find(({ nodeName }) => nodeName === null);
+  const there = cordoned.filter((pod) => waiting && hostOf(world, pod) === hostOf(world, waiting));
+  const isSafe =
+    there.length > 1 &&
+    othersServe(world, there) &&
+    !there.some((pod) => leads(world, pod)) &&
+    survives(world, namesOf(there));
+  return isSafe ? namesOf(there) : [];
+}
+
+/** The conditions `SurvivesNodeLoss` and `SurvivesZoneLoss`. */
+export function survivalConditions(world: World, { members, nodes, zones }: Placement): Condition[] {
+  const away = wantedNames(world).filter((member) => !servingWithout(world, []).includes(member));
+  const condition = (type: string, place: 'node' | 'zone', places: Placement['zones']): Condition => {
+    if (!isOpen(world.notes) || members.length === 0)
+      return { type, status: 'Unknown', reason: 'NotServing', message: 'no member serves clients yet' };
+    if (members.some((member) => member[place] === undefined)) {
+      const message = 'a node has no label topology.kubernetes.io/zone, or cannot be read';
+      return { type, status: 'Unknown', reason: 'NoZones', message };
+    }
+    const fatal = places.filter((each) => each.loss === 'Stopped').map((each) => each.name);
+    if (fatal.length === 0)
+      return {
+        type,
+        status: 'True',
+        reason: 'Spread',
+        message: `it serves again after the loss of any one ${place}`,
+      };
+    const named = fatal.map((each) => {
+      const there = members.filter((member) => member[place] === each).map((member) => member.name);
+      return `${place} ${each} (${there.join(', ')})`;
+    });
+    const stops = `it stops with the loss of ${named.join(' or ')}`;
+    return away.length > 0
+      ? {
+          type,
+          status: 'False',
+          reason: 'MembersMissing',
+          message: `${stops}, while these do not serve: ${away.join(', ')}`,
+        }
+      : { type, status: 'False', reason: 'SinglePointOfFailure', message: stops };
+  };
+  return [condition('SurvivesNodeLoss', 'node', nodes), condition('SurvivesZoneLoss', 'zone', zones)];
+}

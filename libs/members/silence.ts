@@ -1,0 +1,32 @@
+/**
+ * A member on a dead node costs every reconcile a full timeout, and a failover takes several reconciles. So a member that has just
+ * timed out is waited for only briefly. Its question runs on, and an answer gives it the full time again.
+ */
+
+/** A failure that took this long was a timeout, in milliseconds. */
+const timeoutMs = 1000;
+const briefMs = 200;
+const rememberedMs = 5000;
+
+const silent = new Map<string, { said: unknown; untilMs: number }>();
+
+/** `member` names one pod at one address. */
+export async function askUnlessSilent<Said>(
+  member: string,
+  ask: () => Promise<Said>,
+  isAnswer: (said: Said) => boolean,
+): Promise<Said> {
+  const startedMs = performance.now();
+  for (const [each, { untilMs }] of silent) if (untilMs < startedMs) silent.delete(each);
+  const before = silent.get(member);
+  const asked = ask().then((said) => {
+    const nowMs = performance.now();
+    if (isAnswer(said) || nowMs - startedMs < timeoutMs) silent.delete(member);
+    else silent.set(member, { said, untilMs: nowMs + rememberedMs });
+    return said;
+  });
+  if (!before) return asked;
+  const { promise: givenUp, resolve } = Promise.withResolvers<Said>();
+  const timer = setTimeout(resolve, briefMs, before.said as Said);
+  return Promise.race([asked, givenUp]).finally(() => clearTimeout(timer));
+}

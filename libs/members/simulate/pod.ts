@@ -1,0 +1,25 @@
+import type { KubeCondition, KubeObject } from '../../kube/object.ts';
+
+/** What the simulator reads of a pod. */
+
+export interface Pod extends KubeObject {
+  spec: {
+    nodeName?: string;
+    containers: { name: string; image: string; command?: string[] }[];
+    initContainers?: { env: { name: string; value: string }[] }[];
+    volumes?: { persistentVolumeClaim?: { claimName: string } }[];
+  };
+  status?: {
+    phase?: string;
+    podIP?: string;
+    conditions?: KubeCondition[];
+    containerStatuses?: { name: string; containerID?: string }[];
+  };
+}
+
+export const uidOf = ({ metadata }: KubeObject): string => metadata.uid ?? '';
+
+export const isGoing = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined;
+
+export const claimName = ({ spec }: Pod): string | undefined =>
+  spec.volumes?.find((each) => each.persistentVolumeClaim)?.persistentVolumeClaim?.claimName;

@@ -1,0 +1,41 @@
+import { isError } from '../../../libs/errors/catalogue.ts';
+import type { ReadableKube } from '../../../libs/kube/kube.ts';
+import { type LeaseState, leaseStateOf } from '../../../libs/kube/lease.ts';
+import { resourceTypes } from '../../../libs/kube/object.ts';
+
+/** What the Lease of an installed Quorate tells a person. */
+
+/** The Lease that was renewed last; `undefined` if there is none, or no permission to list them. */
+export async function findLease(
+  kube: ReadableKube,
+  namespace: string,
+  signal?: AbortSignal,
+): Promise<LeaseState | undefined> {
+  const selector = { namespace, labels: { 'app.kubernetes.io/name': 'quorate' }, ...(signal && { signal }) };
+  const listed = await kube.list(resourceTypes.lease, selector).catch((error: unknown) => {
+    if (!isError(error, 'KUBE_FORBIDDEN') && !isError(error, 'KUBE_REFUSED')) throw error;
+  });
+  return listed?.items
+    .map(leaseStateOf)
+    .sort((a, b) => (b.renewTime ?? '').localeCompare(a.renewTime ?? ''))[0];
+}
+
+export const isHeldBy = (lease: LeaseState | undefined, pod: string): boolean =>
+  lease?.holder.startsWith(pod) === true;
+
+/** Far longer than a takeover, and than clocks differ, in milliseconds. */
+const staleMs = 60_000;
+
+export function leaseWarning(
+  lease: LeaseState | undefined,
+  namespace: string,
+  nowMs: number,
+): string | undefined {
+  const look = `See why: kubectl get pods -n ${namespace} -o wide`;
+  if (lease?.renewTime === undefined) return undefined;
+  if (nowMs - Date.parse(lease.renewTime) > staleMs)
+    return `Warning: no Quorate has run since ${lease.renewTime.slice(0, 19)}Z. Every status is stale, and nothing heals. ${look}`;
+  return lease.holder.includes('-standby-')
+    ? `Warning: Quorate's standby has taken over. The earlier history is back when the main pods are. ${look}`
+    : undefined;
+}

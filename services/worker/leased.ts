@@ -1,0 +1,104 @@
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import type { z } from 'zod';
+import { openHistoryMove } from '../../libs/bus/history.ts';
+import { retentionOf } from '../../libs/bus/retention.ts';
+import { messageOf } from '../../libs/errors/catalogue.ts';
+import { leaseAt } from '../../libs/kube/lease.ts';
+import { kubesOf } from '../../libs/kube/registered/settings.ts';
+import type { Service, ServiceContext } from '../../libs/service/run.ts';
+import { type Candidate, campaign, type Term } from './election.ts';
+import type { workerSettings } from './settings.ts';
+
+type Context = ServiceContext<z.infer<typeof workerSettings>>;
+
+/** Makes a service that stops writing when its term ends. Without a Lease there is no term. */
+export type ServiceInTerm = (term?: Term) => Service<typeof workerSettings>;
+
+/** Runs the service only while this process holds the release's Lease, anew for each term. */
+export const whileLeased =
+  (serviceIn: ServiceInTerm): Service<typeof workerSettings> =>
+  async (context) => {
+    const { config, log, signal, health, metrics } = context;
+    const { QUORATE_LEASE: path, QUORATE_LEASE_ROLE: role, QUORATE_LEASE_MS: durationMs } = config;
+    if (path === undefined) return serviceIn()(context);
+    const { home } = kubesOf(config);
+    const candidate: Candidate = {
+      lease: leaseAt(home, path, durationMs),
+      holder: role === 'shared' ? 'workers' : `${config.QUORATE_INSTANCE}_${randomUUID()}`,
+      isStandby: role === 'standby',
+      isFit: () => areListening(config.QUORATE_LEASE_NEEDS, durationMs / 4),
+      durationMs,
+      log,
+    };
+    const lasting = metrics.getMetricsAsArray().map(({ name }) => name);
+    while (!signal.aborted) {
+      health.ready(candidate.isStandby ? {} : { Lease: () => Promise.reject(new Error('not held')) });
+      const term = await campaign(candidate, signal);
+      if (!term) break;
+      log[candidate.isStandby ? 'warn' : 'info']({ role }, 'the Lease is held; reconciling begins');
+      // After an error the process ends, and the Lease expires: some part may still be writing.
+      await serveTerm(serviceIn(term), term, context);
+      // Other workers go on under the same name.
+      if (role === 'shared') term.lock.stop();
+      else await term.release();
+      if (!signal.aborted) log.warn({ role }, 'the Lease is no longer held; reconciling has stopped');
+      for (const { name } of metrics.getMetricsAsArray())
+        if (!lasting.includes(name)) metrics.removeSingleMetric(name);
+    }
+    await home.close();
+  };
+
+async function serveTerm(
+  service: Service<typeof workerSettings>,
+  term: Term,
+  context: Context,
+): Promise<void> {
+  const handedBack = new AbortController();
+  const signal = AbortSignal.any([context.signal, term.lock.signal, handedBack.signal]);
+  const serving = service({ ...context, signal }).catch((error: unknown) => {
+    // It was still waiting for a server.
+    if (!signal.aborted) throw error;
+  });
+  if (context.config.QUORATE_LEASE_ROLE !== 'standby') return serving;
+  await Promise.race([serving, term.wanted.aborted || once(term.wanted, 'abort')]);
+  if (signal.aborted) return serving;
+  const stop = () => {
+    handedBack.abort();
+    return serving;
+  };
+  await moveHistory(context, stop, signal).catch((error: unknown) =>
+    context.log.warn({ reason: messageOf(error) }, 'the history was not moved, and stays in this pod'),
+  );
+  await stop();
+}
+
+/** How long the main NATS may take to be reachable through its Service, in milliseconds. */
+const reachedWithinMs = 30_000;
+
+/** Most of it is copied while reconciling goes on, and the rest when that has stopped. */
+async function moveHistory(
+  { config, log }: Context,
+  stop: () => Promise<void>,
+  ended: AbortSignal,
+): Promise<void> {
+  const { NATS_URL: from, QUORATE_MAIN_NATS_URL: to } = config;
+  if (to === undefined) return;
+  const signal = AbortSignal.any([ended, AbortSignal.timeout(reachedWithinMs)]);
+  await using move = await openHistoryMove({ from, to, streams: retentionOf(config), log, signal });
+  await move.copy();
+  await stop();
+  await move.copy();
+  await move.forget();
+}
+
+/** A connection that stands tells nothing of a node that has lost power, so each time a new one is made. */
+async function areListening(addresses: string[], timeoutMs: number): Promise<boolean> {
+  const tries = addresses.map(async (address) => {
+    const [host = '', port] = address.split(':');
+    const socket = connect({ host, port: Number(port) });
+    await once(socket, 'connect', { signal: AbortSignal.timeout(timeoutMs) }).finally(() => socket.destroy());
+  });
+  return (await Promise.allSettled(tries)).every(({ status }) => status === 'fulfilled');
+}

@@ -1,0 +1,23 @@
+import { text } from 'node:stream/consumers';
+import { until } from '../../wait.ts';
+import { startWriter } from '../../writer.ts';
+import { allLives } from '../lives/all.ts';
+
+/** `inside-writer.ts CLUSTER ENDPOINT…` writes until its standard input ends, and then reads back from the endpoints named there. */
+
+const [name = '', ...endpoints] = process.argv.slice(2);
+const life = allLives[name];
+if (!life) throw new Error(`there is no cluster ${name}`);
+const writer = startWriter({
+  endpoints: () => endpoints,
+  connect: life.connect,
+  prefix: `${name}/inside/`,
+  betweenWritesMs: 100,
+  afterFailureMs: 500,
+});
+await until('it writes', () => writer.acknowledged() > 0, 120_000);
+console.log('writing');
+const all = (await text(process.stdin)).split(',');
+await writer.stop();
+await writer.verify(all);
+process.exit(0);

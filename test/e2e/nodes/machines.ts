@@ -1,0 +1,77 @@
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import type { Placement } from '../../../libs/members/nodes/survival.ts';
+import { startWriter, type Writer } from '../../writer.ts';
+import { addressesOf, type Living } from '../lives/living.ts';
+import { conditionOf } from '../stage.ts';
+
+/** What the tests of node failures do to the machines of test/kubernetes/four-nodes.sh, and what they ask of a cluster. */
+
+function nodeScript(): string {
+  const script = process.env['KUBE_NODE_SCRIPT'];
+  if (script === undefined) throw new Error('run this by test/kubernetes/four-nodes.sh');
+  return script;
+}
+
+const numberOf = (node: string): string => node.replace('node', '');
+
+export const machine = (verb: 'off' | 'on' | 'cut' | 'join', node: string): Promise<unknown> =>
+  promisify(execFile)(nodeScript(), [verb, numberOf(node)]);
+
+export const nodeOf = ({ spec }: KubeObject): string => (spec as { nodeName?: string }).nodeName ?? '';
+
+export const placementOf = ({ resource }: Living): Placement =>
+  (resource()?.['status'] as { placement: Placement }).placement;
+
+/** The node whose loss means a failover, by the status; else that of its first member. */
+export function leaderNode(cluster: Living): string {
+  const { nodes } = placementOf(cluster);
+  return (nodes.find(({ loss }) => loss === 'Failover') ?? nodes[0])?.name ?? '';
+}
+
+/** At full strength, and no node has what it cannot do without. */
+export async function isSpread(cluster: Living): Promise<void> {
+  await cluster.rests(cluster.life.members);
+  await cluster.until(
+    'it survives any node',
+    () => conditionOf(cluster.resource(), 'SurvivesNodeLoss')?.status === 'True',
+  );
+}
+
+/** A client that comes through the Service of the primary, as applications do; `undefined` if there is none. */
+export function serviceWriter({ seen, name, life }: Living): Writer | undefined {
+  const service = seen.watched.services(name).find(({ metadata }) => metadata.name === `${name}-primary`);
+  const { clusterIP } = (service?.['spec'] ?? {}) as { clusterIP?: string };
+  if (clusterIP === undefined) return undefined;
+  const endpoints = () => [`${clusterIP}:${life.port}`];
+  return startWriter({
+    endpoints,
+    connect: life.connect,
+    prefix: `${name}/service/`,
+    betweenWritesMs: 100,
+    afterFailureMs: 150,
+  });
+}
+
+/** Starts a client on a node, for the members there. The result ends it, and checks that all members have what it was promised. */
+export async function writeInside(node: string, cluster: Living): Promise<() => Promise<void>> {
+  const { name, life, pods } = cluster;
+  const there = addressesOf(
+    pods().filter((pod) => nodeOf(pod) === node),
+    life.port,
+  );
+  const program = [process.execPath, join(import.meta.dirname, 'inside-writer.ts'), name, ...there];
+  const child = spawn(nodeScript(), ['run', numberOf(node), ...program], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
+  const exited = once(child, 'exit');
+  await Promise.race([once(child.stdout, 'data'), exited]);
+  return async () => {
+    child.stdin.end(addressesOf(pods(), life.port).join());
+    const [code] = await exited;
+    if (code !== 0) throw new Error(`${name}: the client inside ${node} misses writes, see above`);
+  };
+}

@@ -1,0 +1,196 @@
+import assert from 'node:assert/strict';
+import { after, describe } from 'node:test';
+import { labels } from '../../../libs/kube/object.ts';
+import type { Writer } from '../../writer.ts';
+import { realBenchOf } from '../bench/bench.ts';
+import { fromLaptop } from '../command-line.ts';
+import { chosenLives, inGate } from '../lives/all.ts';
+import { shareCpuEvenly } from '../lives/cpu-share.ts';
+import { chapters, storyteller } from '../lives/life.ts';
+import { type Living, living } from '../lives/living.ts';
+import {
+  isSpread,
+  leaderNode,
+  machine,
+  nodeOf,
+  placementOf,
+  serviceWriter,
+  writeInside,
+} from '../nodes/machines.ts';
+import { conditionOf, openStage, statusOf } from '../stage.ts';
+
+/**
+ * Power loss, partition, drain and deletion of nodes, under all clusters of `LIFE` at once. `STORAGE=network` takes volumes that can
+ * move, and `FAULTS=power,drain` chooses faults.
+ */
+
+const seen = await openStage();
+const { stage } = seen;
+await shareCpuEvenly(stage);
+const { STORAGE = 'local', FAULTS = 'power,partition,drain,deletion' } = process.env;
+for (const name of ['local', 'network'])
+  await stage.kubectl(
+    'annotate',
+    '--overwrite',
+    `storageclass/${name}`,
+    `storageclass.kubernetes.io/is-default-class=${name === STORAGE}`,
+  );
+
+const clusters = chosenLives().map(([name, life]) => living(seen, name, inGate(life)));
+const viaService = new Map<Living, Writer>();
+after(() => Promise.all([...viaService.values()].map((writer) => writer.stop())));
+
+const forAll = (run: (cluster: Living) => Promise<unknown>, some = clusters) => Promise.all(some.map(run));
+const writersOf = (cluster: Living): Writer[] =>
+  [viaService.get(cluster) ?? [...cluster.writers.values()]].flat();
+const hasMemberOn = (node: string) => (cluster: Living) => cluster.pods().some((pod) => nodeOf(pod) === node);
+
+async function writesAgain(cluster: Living): Promise<void> {
+  // Each member of an App has its own data, so the lost one's client has to wait for it.
+  for (const writer of cluster.life.isEachAlone ? [] : writersOf(cluster)) {
+    const written = writer.acknowledged();
+    await cluster.until('writes go on', () => writer.acknowledged() > written + 3);
+  }
+}
+
+async function allIsWell(): Promise<void> {
+  await forAll(isSpread);
+  await forAll(async (cluster) => {
+    await cluster.servesAll();
+    await viaService.get(cluster)?.verify(await serviceOf(cluster));
+  });
+}
+
+async function serviceOf({ name, life }: Living): Promise<string[]> {
+  return [
+    `${await stage.kubectl('get', 'service', `${name}-primary`, '-o', 'jsonpath={.spec.clusterIP}')}:${life.port}`,
+  ];
+}
+
+/** Prints the longest pause since the last call. */
+function tellPauses(what: string, of: Living[]): void {
+  const pauses = new Map(
+    clusters.map((each) => [each, Math.max(...writersOf(each).map((writer) => writer.takePauseMs()))]),
+  );
+  for (const cluster of of.filter(({ life }) => !life.isEachAlone))
+    console.log(`pause ${cluster.name}, ${what}: ${((pauses.get(cluster) ?? 0) / 1000).toFixed(1)} s`);
+}
+
+async function quorateNode(): Promise<string> {
+  const here = ['--namespace', realBenchOf(stage).operatorNamespace];
+  const selector = 'app.kubernetes.io/component in (operator,nats)';
+  return stage.kubectl('get', 'pods', ...here, '-l', selector, '-o', 'jsonpath={.items[0].spec.nodeName}');
+}
+
+/** Until each cluster has lost the node of its leader. */
+async function strikeLeaders(what: string, [begin, end]: ['off', 'on'] | ['cut', 'join']): Promise<void> {
+  for (let left = clusters; left[0]; ) {
+    const node = leaderNode(left[0]);
+    const led = left.filter((cluster) => leaderNode(cluster) === node);
+    const hit = clusters.filter(hasMemberOn(node));
+    const inside = begin === 'cut' ? led.filter(({ life }) => !life.isEachAlone) : [];
+    const verifiers = await Promise.all(inside.map((cluster) => writeInside(node, cluster)));
+    const withQuorate = node === (await quorateNode()) ? ", Quorate's too" : '';
+    tellPauses('', []);
+    await machine(begin, node);
+    try {
+      await forAll(async (cluster) => {
+        await cluster.until(
+          'its status says that a member is missing',
+          () => (statusOf(cluster.resource()).readyMembers ?? 0) < cluster.life.members,
+        );
+        await writesAgain(cluster);
+      }, hit);
+      tellPauses(`${what} of the leader's node${withQuorate}`, led);
+    } finally {
+      await machine(end, node);
+    }
+    await allIsWell();
+    for (const verify of verifiers) await verify();
+    left = left.filter((cluster) => !led.includes(cluster));
+  }
+}
+
+const faults: Record<string, () => Promise<void>> = {
+  power: () => strikeLeaders('power loss', ['off', 'on']),
+  partition: () => strikeLeaders('partition', ['cut', 'join']),
+
+  async drain() {
+    tellPauses('', []);
+    for (const node of (await stage.list('nodes')).map(({ metadata }) => metadata.name)) {
+      const forecast = await fromLaptop(stage, 'plan', '--drain', node);
+      assert.doesNotMatch(forecast, /Stopped|Waits|Unknown/);
+      try {
+        await stage.kubectl(
+          'drain',
+          node,
+          '--delete-emptydir-data',
+          '--ignore-daemonsets',
+          '--force',
+          '--timeout=280s',
+        );
+        await forAll(writesAgain);
+      } finally {
+        await stage.kubectl('uncordon', node);
+      }
+      await allIsWell();
+    }
+    tellPauses('drain of each node', clusters);
+  },
+
+  async deletion() {
+    const own = await quorateNode();
+    const nodes = clusters.flatMap((cluster) => placementOf(cluster).nodes.map(({ name }) => name));
+    const [node = ''] = nodes
+      .filter((each) => each !== own)
+      .sort((a, b) => clusters.filter(hasMemberOn(b)).length - clusters.filter(hasMemberOn(a)).length);
+    const lost = new Map(
+      clusters.map((each) => [
+        each,
+        each
+          .pods()
+          .filter((pod) => nodeOf(pod) === node)
+          .map(({ metadata }) => metadata.name),
+      ]),
+    );
+    await machine('off', node);
+    try {
+      await stage.kubectl('delete', 'node', node);
+      await forAll(async (cluster) => {
+        const { life, resource, pods, until, claims } = cluster;
+        await until('no pod is on that node', () => pods().every((pod) => nodeOf(pod) !== node));
+        if (life.isEachAlone && STORAGE === 'local' && lost.get(cluster)?.length)
+          return until(
+            'its status names the node',
+            () => conditionOf(resource(), 'Degraded')?.reason === 'VolumeNodeUnavailable',
+          );
+        await cluster.rests(life.members);
+        const kept = claims().filter(({ metadata }) => metadata.labels?.[labels.keepUntil]);
+        assert.deepEqual(
+          kept.map(({ metadata }) => metadata.name),
+          STORAGE === 'local' ? lost.get(cluster) : [],
+        );
+        await cluster.servesAll();
+      });
+    } finally {
+      await machine('on', node);
+    }
+    await allIsWell();
+  },
+};
+
+describe(`nodes fail, with ${STORAGE} volumes`, { concurrency: 1 }, () => {
+  const phase = storyteller();
+  after(() => forAll((cluster) => cluster.remove()));
+  phase('the clusters are spread', async () => {
+    await forAll(chapters['it is created']);
+    for (const cluster of clusters) {
+      const writer = serviceWriter(cluster);
+      if (writer) viaService.set(cluster, writer);
+    }
+    await forAll(writesAgain);
+    await allIsWell();
+  });
+  for (const fault of FAULTS.split(','))
+    phase(fault, faults[fault] ?? assert.fail(`there is no fault ${fault}`));
+});
