@@ -89,5 +89,10 @@ export interface Workload extends KubeObject {
   };
 }
 
+const isStandby = ({ metadata }: KubeObject): number => Number(metadata.name.endsWith('-standby'));
+
+/** The standby last. */
 export const workloadsOf = (objects: KubeObject[]): Workload[] =>
-  objects.filter(({ kind }) => kind === 'Deployment' || kind === 'StatefulSet') as Workload[];
+  objects
+    .filter(({ kind }) => kind === 'Deployment' || kind === 'StatefulSet')
+    .sort((a, b) => isStandby(a) - isStandby(b)) as Workload[];

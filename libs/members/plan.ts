@@ -5,7 +5,7 @@ import { bindingSecretName } from './binding.ts';
 import { type Cause, degraded } from './causes.ts';
 import type { Facts } from './facts/facts.ts';
 import { endAside } from './keep-until.ts';
-import { replacementsIn, type WhyIrreplaceable } from './nodes/replace.ts';
+import { type Replacing, replacementsIn } from './nodes/replace.ts';
 import { drainable, enoughServe, placementOf, type Survives, survivalConditions } from './nodes/survival.ts';
 import { isOpen } from './notes.ts';
 import { mendClaims, returned, withNotes } from './outliving.ts';
@@ -18,7 +18,8 @@ import { type Decided, type Situation, type World, worldOf } from './world.ts';
 import { tellZones } from './zone.ts';
 
 /** How a database is operated, beside its rules. */
-export interface Operation<Spec, Said, Where extends World<Spec, Said> = World<Spec, Said>> {
+export interface Operation<Spec, Said, Where extends World<Spec, Said> = World<Spec, Said>>
+  extends Replacing<Where> {
   rules: Rules<Spec, Said>;
   /** Puts together what the members said. If absent, situations look at each answer by itself. */
   see?(world: World<Spec, Said>): Where;
@@ -30,8 +31,6 @@ export interface Operation<Spec, Said, Where extends World<Spec, Said> = World<S
   causes?(world: Where): Cause[];
   /** If absent, it survives while as many members serve as its rules need. */
   survives?: Survives<Where>;
-  /** If absent, no member is ever replaced for its node. */
-  whyIrreplaceable?: WhyIrreplaceable<Where>;
 }
 
 /** How often Secrets that may change are looked at while all else rests, in milliseconds. */
@@ -67,7 +66,7 @@ export const planBy =
     const seen = worldOf(rules, spec, facts, facts.resource, nowMs);
     const understood = see ? see(seen) : (seen as Where);
     const world = { ...understood, drainable: drainable(understood, survives) };
-    const replaced = replacementsIn(world, operation.whyIrreplaceable);
+    const replaced = replacementsIn(world, operation);
     const [reason, found] = replaced.decided
       ? ['MemberReplaced', replaced.decided]
       : classify(runbook, world);
@@ -109,7 +108,7 @@ export const planBy =
       conditions: [
         ...said.conditions,
         condition,
-        ...survivalConditions(world, placement),
+        ...survivalConditions(world, placement, said['phase'] === 'Creating'),
         ...returned(seen),
         ...backedUp(world),
         ...continuouslyKept(seen),

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { cpus, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
@@ -27,6 +28,9 @@ import { measureSandbox } from './sandbox.ts';
  * `npm run bench -- price` measures what Quorate costs at rest, in both sizes and with 1, 10 and 1,000 clusters, for an hour
  * and side by side, and then what an event costs. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
  *
+ * `npm run bench -- failover` prints how long writes pause when a node loses power or is drained, on the four nodes of KUBE_NODES.
+ * LIFE names the engines.
+ *
  * `npm run bench -- heap` says what is in the heap of an idle worker.
  *
  * `npm run bench -- backup` measures what a backup of 1 GiB and the way back cost.
@@ -41,6 +45,7 @@ try {
   else if (process.argv[2] === 'price') await price();
   else if (process.argv[2] === 'heap') await measureHeap(await ownServers(), log);
   else if (process.argv[2] === 'backup') await measureBackup(log);
+  else if (process.argv[2] === 'failover') failover();
   else await members();
 } finally {
   for (const each of stop.reverse()) await each();
@@ -48,6 +53,14 @@ try {
 
 function numbers(name: string, standard: string): number[] {
   return (process.env[name] ?? standard).split(',').map(Number);
+}
+
+function failover(): void {
+  const { KUBE_NODES = '../shared/nodes' } = environment;
+  const env = { LIFE: 'postgres,redis', FAULTS: 'power,drain', ...environment };
+  const options = [KUBE_NODES, '--chart-defaults', 'node-failures', 'standby'];
+  process.exitCode =
+    spawnSync('test/kubernetes/four-nodes.sh', options, { env, stdio: 'inherit' }).status ?? 1;
 }
 
 function ownServers() {

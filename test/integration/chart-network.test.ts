@@ -14,6 +14,7 @@ test('the chart lets through what the services need, and nothing else', async ()
     observer: { in: [8080], out: [...shared, 4222] },
     nats: { in: [4222], out: [] },
     redis: { in: [6379], out: [] },
+    standby: { in: [8080], out: [...shared, 4222, anyOfMembers] },
   };
   assert.deepEqual(openPorts(await render(replicated)), sorted(bundled));
   const elsewhere = {
@@ -34,11 +35,12 @@ test('the chart lets through what the services need, and nothing else', async ()
 
 test('the small pod is open for what its services need, and its Redis for nobody', async () => {
   const out = [53, 5353, 443, 6443, 4222, anyOfMembers];
-  assert.deepEqual(openPorts(await render({})), sorted({ operator: { in: [8080, 4222], out } }));
   assert.deepEqual(
-    openPorts(await render(existingServers)),
-    sorted({ operator: { in: [8080], out: [...out, 4223, 6380] } }),
+    openPorts(await render({})),
+    sorted({ operator: { in: [8080, 4222], out }, standby: { in: [8080], out } }),
   );
+  const operator = { in: [8080], out: [...out, 4223, 6380] };
+  assert.deepEqual(openPorts(await render(existingServers)), sorted({ operator, standby: operator }));
 });
 
 type Ports = Record<string, { in: number[]; out: number[] }>;

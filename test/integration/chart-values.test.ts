@@ -21,8 +21,8 @@ const workerOf = (objects: KubeObject[]) =>
   workloadsOf(objects).find(({ metadata }) => metadata.name === 'quorate-worker');
 
 describe('the values of the chart', () => {
-  test('has one pod, whose operator finds the bundled servers beside it', async () => {
-    const [only, ...others] = workloadsOf(await render({}));
+  test('without the standby has one pod, whose operator finds the bundled servers beside it', async () => {
+    const [only, ...others] = workloadsOf(await render({ standby: { enabled: false } }));
     assert.deepEqual([only?.metadata.name, only?.spec.replicas, others], ['quorate-operator', 1, []]);
     const containers = only?.spec.template.spec.containers ?? [];
     assert.deepEqual(
@@ -31,6 +31,26 @@ describe('the values of the chart', () => {
     );
     const urls = containers[0]?.env?.filter(({ name }) => name.endsWith('_URL')).map(({ value }) => value);
     assert.deepEqual(urls, ['nats://127.0.0.1:4222', 'redis://127.0.0.1:6379']);
+  });
+
+  test('has a standby with servers of its own, and a Lease that depends on the bundled servers alone', async () => {
+    const leaseOf = async (given: object) =>
+      workloadsOf(await render(given)).flatMap(({ metadata, spec }) => {
+        const settings =
+          spec.template.spec.containers[0]?.env?.filter(({ name }) => /_LEASE_/.test(name)) ?? [];
+        return settings.length > 0 ? [metadata.name, ...settings.map(({ value }) => value)].join(' ') : [];
+      });
+    const beside = '127.0.0.1:4222,127.0.0.1:6379';
+    assert.deepEqual(await leaseOf({}), [
+      `quorate-operator main ${beside}`,
+      `quorate-standby standby ${beside}`,
+    ]);
+    assert.deepEqual(await leaseOf({ ...replicated, redis: existingServers.redis }), [
+      'quorate-worker shared quorate-nats:4222',
+      'quorate-standby standby 127.0.0.1:4222',
+    ]);
+    assert.deepEqual(await leaseOf({ ...replicated, ...existingServers }), []);
+    assert.doesNotMatch(JSON.stringify(workloadsOf(await render({})).at(-1)), /persistentVolumeClaim/);
   });
 
   test('keeps the history on a volume, which outlives containers, and by default on a claim, which outlives the pod', async () => {
@@ -55,7 +75,9 @@ describe('the values of the chart', () => {
     const kept = (objects: KubeObject[]) => objects.filter(({ kind }) => /(Role|Claim)$/.test(kind));
     assert.deepEqual(kept(small), kept(large));
     const settingsOf = (workload?: Workload) =>
-      workload?.spec.template.spec.containers[0]?.env?.filter(({ name }) => name !== 'NATS_URL');
+      workload?.spec.template.spec.containers[0]?.env?.filter(
+        ({ name }) => !/^(NATS_URL|QUORATE_LEASE_)/.test(name),
+      );
     assert.deepEqual(settingsOf(workloadsOf(small)[0]), settingsOf(workerOf(large)));
   });
 
@@ -128,9 +150,7 @@ describe('the values of the chart', () => {
   test('samples usage unless that is turned off, and measures claims where workers may run commands', async () => {
     const sampling = async (given: object) => {
       const objects = await render(given);
-      const environment = workloadsOf(objects).flatMap(
-        ({ spec }) => spec.template.spec.containers[0]?.env ?? [],
-      );
+      const environment = workloadsOf(objects)[0]?.spec.template.spec.containers[0]?.env ?? [];
       const settings = environment
         .filter(({ name }) => name.startsWith('QUORATE_USAGE'))
         .map(({ value }) => value);
@@ -262,7 +282,8 @@ describe('the values of the chart', () => {
     const plain = await notes('--set', 'size=replicated');
     assert.match(plain, /--namespace here rollout status deployment\/mine-worker/);
     assert.match(plain, /quorate replay --all --since 7d/);
-    assert.match(plain, /NATS and Redis are bundled/);
+    assert.match(plain, /mine-standby takes over/);
+    assert.match(await notes('--set', 'size=replicated,standby.enabled=false'), /NATS and Redis are bundled/);
     const told = await notes(
       '--set',
       'size=replicated,namespaces={there,elsewhere},nats.url=nats://x,redis.url=redis://x',

@@ -101,7 +101,8 @@ test('started as the chart says, it runs clusters that take a preset and are upg
   t.after(() => stack.stop());
   const kubectl = createKubectl(programs.kubectl ?? 'kubectl', stack.kubeconfigPath);
   const apply = (...items: object[]) => kubectl.feed('create', { apiVersion: 'v1', kind: 'List', items });
-  const objects = await render(parse(block('yaml')));
+  // The sandbox has no Leases.
+  const objects = await render({ ...parse(block('yaml')), standby: { enabled: false } });
   await apply(
     parse(await quorate(['crd', 'idler'])),
     ...objects.filter(({ kind }) => kind === 'CustomResourceDefinition'),

@@ -261,6 +261,8 @@ function isAtGoal({ node, likeness }: Truth, spec: EtcdSpec, { reason, blocked }
   const kept = (kind: 'pod' | 'claim' | 'service' | 'budget') =>
     node.kube
       .kept(resourceTypes[kind])
+      // The PVC of a member that was replaced stays for a day.
+      .filter(({ metadata }) => metadata.labels?.['quorate.io/keep-until'] === undefined)
       .filter((each) => isLabelled(each) || names.includes(each.metadata.name));
   const [pods, claims, services, budgets] = [kept('pod'), kept('claim'), kept('service'), kept('budget')];
   const template = etcdRules.template(spec);

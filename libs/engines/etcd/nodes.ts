@@ -1,6 +1,8 @@
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
+import type { Decided } from '../../members/world.ts';
+import { removal } from './situations/members.ts';
 import { moveLeader } from './steps/plan.ts';
 import { quorumOf } from './view.ts';
 import type { QuorateWorld, Situation, World } from './world.ts';
@@ -13,10 +15,17 @@ export const survives: Survives<World> = ({ membership }, lost) =>
 
 export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   if (!survives(world, [name])) return 'the others have no quorum';
-  return world.membership?.voters.some((voter) => voter.name === name && voter.isLeader)
-    ? 'it is the leader'
-    : undefined;
+  const isJoining = world.membership?.members.some(
+    (each) => each.name !== name && (each.isLearner || !each.started),
+  );
+  return isJoining ? 'another member is still joining' : undefined;
 };
+
+/** etcd's runtime reconfiguration guide: remove a member before its data. */
+export function beforeReplacing({ membership }: World, name: string, why: string): Decided | undefined {
+  const member = membership?.members.find((each) => each.name === name);
+  return membership && member && removal(membership, member, why);
+}
 
 export const switchover: Situation<QuorateWorld> = {
   reason: 'Switchover',

@@ -4,7 +4,7 @@ import { alarmCauses } from './alarms.ts';
 import { leastReady } from './budget.ts';
 import { withWayToFull } from './database.ts';
 import type { MemberFact } from './facts.ts';
-import { survives, switchover, whyIrreplaceable } from './nodes.ts';
+import { beforeReplacing, survives, switchover, whyIrreplaceable } from './nodes.ts';
 import type { EtcdSpec } from './resource.ts';
 import { etcdRules } from './rules.ts';
 import { birth } from './situations/birth.ts';
@@ -54,4 +54,5 @@ export const plan = planBy<EtcdSpec, MemberFact, World>({
   causes: alarmCauses,
   survives,
   whyIrreplaceable,
+  beforeReplacing,
 });

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Engine } from '../../engine/contract.ts';
-import { resourceTypes } from '../../kube/object.ts';
 import { zoneAnnotation } from '../../members/objects/pod.ts';
 import { type Process, simulatedNode } from '../../members/simulate/node.ts';
 import { storyWith } from '../../members/testing/story.ts';
@@ -25,7 +24,7 @@ for (const [labels, zone] of [
       ...likeness,
       isReady: (process) => isTold(process) && likeness.isReady(process),
     });
-    node.kube.put(resourceTypes.node, { apiVersion: 'v1', kind: 'Node', metadata: { name: 'node', labels } });
+    node.machines.add('node', Object.values(labels)[0]);
     const story = storyWith(kafkaBy(likeness.connect) as Engine, node, kafkaSpec.parse({}));
     await story.settle();
     assert.deepEqual(

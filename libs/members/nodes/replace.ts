@@ -32,6 +32,14 @@ export const whyNoMajority = (
 /** Longer than a reboot or an OS upgrade takes, after which a member returns with its data. */
 export const defaultReplaceAfter = '30m';
 
+/** What an engine knows of replacing its members. */
+export interface Replacing<Where> {
+  /** If absent, no member is ever replaced. */
+  whyIrreplaceable?: WhyIrreplaceable<Where>;
+  /** What comes first where the database wants a member removed before its data is; `undefined` once that is done. */
+  beforeReplacing?(world: Where, name: string, why: string): Decided | undefined;
+}
+
 export interface Replacements {
   /** What is done now, instead of what the runbook decides. */
   decided?: Decided;
@@ -45,7 +53,7 @@ export interface Replacements {
 
 export function replacementsIn<Where extends World>(
   world: Where,
-  whyIrreplaceable: WhyIrreplaceable<Where> | undefined,
+  { whyIrreplaceable, beforeReplacing }: Replacing<Where>,
 ): Replacements {
   const { pods, notes, template, resource, nowMs } = world;
   const isLeftAlone = !isOpen(notes) || template.paused || resource.replacement !== undefined;
@@ -64,7 +72,11 @@ export function replacementsIn<Where extends World>(
   // A finalizer may keep such a pod for good, and the runbook must go on.
   const leftOver = allowed.filter(({ pod }) => pod.deleting && !isKept(claimOfPod(world, pod)));
   const next = allowed.find((each) => !leftOver.includes(each));
-  const decided = interrupted(world, whyIrreplaceable) ?? (next && giveUp(world, next.pod, next.because));
+  const decided =
+    interrupted(world, whyIrreplaceable) ??
+    (next &&
+      (beforeReplacing?.(world, next.pod.name, `${next.pod.name} is replaced: ${next.because}`) ??
+        giveUp(world, next.pod, next.because)));
   return {
     ...(decided && { decided }),
     steps: leftOver.map(({ pod, because }) => ({
@@ -93,8 +105,7 @@ function dueOf(world: World, pod: PodFact): { atMs: number; because: string } | 
   const { template, resource } = world;
   const [node, host] = [nodeOf(world, pod), hostOf(world, pod)];
   const isLost = node === null || node?.ready === false || node?.outOfService === true;
-  const isGivenUp = pod.claimName !== null && !isKept(claimOfPod(world, pod));
-  if ((pod.deleting || isGivenUp) && !isLost) return undefined;
+  if ((pod.deleting || isGivenUp(world, pod)) && !isLost) return undefined;
   if (resource.replace === pod.name) return { atMs: 0, because: 'its replacement was requested' };
   if (!isLost || template.replaceAfter === 'never' || answers(world, pod)) return undefined;
   // Kubernetes deletes the pods of such a node. Only the next pod shows whether the volume can move.
@@ -117,11 +128,16 @@ function answers({ facts, rules }: World, { name }: PodFact): boolean {
 }
 
 /** A member that serves is only taken away from a cluster at full strength. */
-const whyNotNow = (world: World, pod: PodFact): string | undefined =>
-  servesIn(world, pod) &&
-  servingWithout(world, []).length < Math.max(world.template.members, world.pods.length)
-    ? 'not all other members serve'
-    : undefined;
+function whyNotNow(world: World, pod: PodFact): string | undefined {
+  if (!servesIn(world, pod)) return undefined;
+  if (servingWithout(world, []).length < Math.max(world.template.members, world.pods.length))
+    return 'not all other members serve';
+  const going = world.pods.find((other) => other.name !== pod.name && isGivenUp(world, other));
+  return going && `the PVC of ${going.name} is being deleted`;
+}
+
+const isGivenUp = (world: World, pod: PodFact): boolean =>
+  pod.claimName !== null && !isKept(claimOfPod(world, pod));
 
 function giveUp(world: World, pod: PodFact, because: string): Decided {
   const claim = claimOfPod(world, pod);

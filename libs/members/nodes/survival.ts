@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import type { Condition } from '../../engine/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
-import { isOpen } from '../notes.ts';
 import { neededOf, servesIn } from '../serving.ts';
 import { type World, wantedNames } from '../world.ts';
 import { hostOf, isCordoned, leads, nodeOf } from './state.ts';
@@ -115,10 +114,14 @@ export function drainable<Where extends World>(world: Where, survives: Survives<
 }
 
 /** The conditions `SurvivesNodeLoss` and `SurvivesZoneLoss`. */
-export function survivalConditions(world: World, { members, nodes, zones }: Placement): Condition[] {
+export function survivalConditions(
+  world: World,
+  { members, nodes, zones }: Placement,
+  isCreating: boolean,
+): Condition[] {
   const away = wantedNames(world).filter((member) => !servingWithout(world, []).includes(member));
   const condition = (type: string, place: 'node' | 'zone', places: Placement['zones']): Condition => {
-    if (!isOpen(world.notes) || members.length === 0)
+    if (isCreating || members.length === 0)
       return { type, status: 'Unknown', reason: 'NotServing', message: 'no member serves clients yet' };
     if (members.some((member) => member[place] === undefined)) {
       const message = 'a node has no label topology.kubernetes.io/zone, or cannot be read';

@@ -35,10 +35,18 @@ export async function followDecisions(
   let from = since;
   try {
     bus = await openBus(natsUrl, log, signal);
+    const { connected } = bus;
     while (!signal.aborted) {
+      // After a long partition the client library no longer reads on by itself.
+      const lost = new AbortController();
+      const watching = setInterval(() => connected() || lost.abort(), retryMs);
       try {
         const options = { stream: 'decisions', filter: decisionFilter(kube), follow: true } as const;
-        for await (const message of bus.read({ ...options, ...beginAt(from), signal })) {
+        for await (const message of bus.read({
+          ...options,
+          ...beginAt(from),
+          signal: AbortSignal.any([signal, lost.signal]),
+        })) {
           from = new Date(message.time.getTime() + 1);
           const decision = parse(message.payload);
           if (decision !== undefined) handle(decision);
@@ -46,6 +54,7 @@ export async function followDecisions(
       } catch (error) {
         log.debug({ reason: messageOf(error) }, 'the records of passes cannot be read; trying again');
       }
+      clearInterval(watching);
       await wait(retryMs, signal);
     }
   } catch (error) {

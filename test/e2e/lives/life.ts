@@ -45,6 +45,8 @@ export interface Life {
   /** Where clients come to, and how they write and read. */
   port: number;
   connect(endpoint: string, options: { timeoutMs: number; tls?: TrustedName | undefined }): Store;
+  /** A client that is served also while no replica is left, where that of `connect` waits for one. Its writes may be lost. */
+  connectAlone?: Life['connect'];
   /** Its members speak TLS where its spec asks for that with `tls: {}`. */
   hasTls?: true;
   /** What its spec gets together with that. */

@@ -7,6 +7,8 @@ export interface Coming {
   timeoutMs: number;
   tls?: TrustedName | undefined;
   password?: string | undefined;
+  /** It sends no WAIT. */
+  isAlone?: true;
 }
 
 /** Where a client that comes so finds the server whose port for others is known. */

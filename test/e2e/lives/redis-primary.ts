@@ -14,6 +14,7 @@ export const redisPrimaryLife: Life = {
   copy: { spec: { replicas: 0 }, members: 1 },
   upgrade: { spec: { version: newer }, version: newer },
   connect: connectServer,
+  connectAlone: (endpoint, coming) => connectServer(endpoint, { ...coming, isAlone: true }),
   also: sparesClients('letLead', 1),
 };
 
@@ -29,7 +30,8 @@ function connectServer(endpoint: string, coming: Coming): Store {
 
   /** Resolves when a replica has all that this client has written. */
   async function copied(): Promise<void> {
-    if ((await redis.wait(1, timeoutMs / 2)) === 0) throw new Error('no replica is known to have it');
+    if (!coming.isAlone && (await redis.wait(1, timeoutMs / 2)) === 0)
+      throw new Error('no replica is known to have it');
   }
 
   return {

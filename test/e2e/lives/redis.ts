@@ -39,6 +39,7 @@ export const redisLife: Life = {
   port: 6379,
   hasTls: true,
   connect: (endpoint, coming) => connectCluster(endpoint, { ...coming, password }),
+  connectAlone: (endpoint, coming) => connectCluster(endpoint, { ...coming, password, isAlone: true }),
   leader: 'primary',
   also: {
     ...sparesClients('handOver', 3),
@@ -108,7 +109,7 @@ function connectCluster(endpoint: string, coming: Coming): Store {
   };
   const write = async (key: string, run: () => Promise<unknown>) => {
     await run();
-    await copied(key);
+    if (!coming.isAlone) await copied(key);
   };
   async function read(prefix: string): Promise<{ key: string; value: string }[]> {
     if (cluster.status === 'wait') await cluster.connect();

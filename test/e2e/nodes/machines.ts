@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { Placement } from '../../../libs/members/nodes/survival.ts';
-import { startWriter, type Writer } from '../../writer.ts';
+import { startWriter } from '../../writer.ts';
 import { addressesOf, type Living } from '../lives/living.ts';
-import { conditionOf } from '../stage.ts';
+import { conditionOf, statusOf } from '../stage.ts';
 
 /** What the tests of node failures do to the machines of test/kubernetes/four-nodes.sh, and what they ask of a cluster. */
 
@@ -24,7 +24,7 @@ export const machine = (verb: 'off' | 'on' | 'cut' | 'join', node: string): Prom
 export const nodeOf = ({ spec }: KubeObject): string => (spec as { nodeName?: string }).nodeName ?? '';
 
 export const placementOf = ({ resource }: Living): Placement =>
-  (resource()?.['status'] as { placement: Placement }).placement;
+  (statusOf(resource()) as { placement?: Placement }).placement ?? { members: [], nodes: [], zones: [] };
 
 /** The node whose loss means a failover, by the status; else that of its first member. */
 export function leaderNode(cluster: Living): string {
@@ -41,19 +41,36 @@ export async function isSpread(cluster: Living): Promise<void> {
   );
 }
 
-/** A client that comes through the Service of the primary, as applications do; `undefined` if there is none. */
-export function serviceWriter({ seen, name, life }: Living): Writer | undefined {
+export interface Application {
+  /** Waits until some more writes are acknowledged. */
+  writes(): Promise<unknown>;
+  /** The longest pause since the last call, in seconds. */
+  takePause(): string;
+  verify(): Promise<void>;
+  stop(): Promise<void>;
+}
+
+/** A client that comes through the Service of the primary, where there is one, and else tries the members in turn. */
+export function startApplication({ seen, name, life, pods, until }: Living): Application {
   const service = seen.watched.services(name).find(({ metadata }) => metadata.name === `${name}-primary`);
   const { clusterIP } = (service?.['spec'] ?? {}) as { clusterIP?: string };
-  if (clusterIP === undefined) return undefined;
-  const endpoints = () => [`${clusterIP}:${life.port}`];
-  return startWriter({
+  const endpoints = () => (clusterIP ? [`${clusterIP}:${life.port}`] : addressesOf(pods(), life.port));
+  const connect = life.connectAlone ?? life.connect;
+  const writer = startWriter({
     endpoints,
-    connect: life.connect,
-    prefix: `${name}/service/`,
+    connect,
+    prefix: `${name}/application/`,
     betweenWritesMs: 100,
     afterFailureMs: 150,
   });
+  return {
+    writes(before = writer.acknowledged()) {
+      return until('writes go on', () => writer.acknowledged() > before + 3);
+    },
+    takePause: () => (writer.takePauseMs() / 1000).toFixed(1),
+    verify: async () => (life.connectAlone ? undefined : writer.verify(endpoints())),
+    stop: writer.stop,
+  };
 }
 
 /** Starts a client on a node, for the members there. The result ends it, and checks that all members have what it was promised. */

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe } from 'node:test';
 import { labels } from '../../../libs/kube/object.ts';
-import type { Writer } from '../../writer.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { fromLaptop } from '../command-line.ts';
 import { chosenLives, inGate } from '../lives/all.ts';
@@ -9,12 +8,13 @@ import { shareCpuEvenly } from '../lives/cpu-share.ts';
 import { chapters, storyteller } from '../lives/life.ts';
 import { type Living, living } from '../lives/living.ts';
 import {
+  type Application,
   isSpread,
   leaderNode,
   machine,
   nodeOf,
   placementOf,
-  serviceWriter,
+  startApplication,
   writeInside,
 } from '../nodes/machines.ts';
 import { conditionOf, openStage, statusOf } from '../stage.ts';
@@ -37,43 +37,29 @@ for (const name of ['local', 'network'])
   );
 
 const clusters = chosenLives().map(([name, life]) => living(seen, name, inGate(life)));
-const viaService = new Map<Living, Writer>();
-after(() => Promise.all([...viaService.values()].map((writer) => writer.stop())));
+/** An App has none: each of its members has its own data, and the lost one's client has to wait for it. */
+const applications = new Map<Living, Application>();
+after(() => Promise.all([...applications.values()].map(({ stop }) => stop())));
 
-const forAll = (run: (cluster: Living) => Promise<unknown>, some = clusters) => Promise.all(some.map(run));
-const writersOf = (cluster: Living): Writer[] =>
-  [viaService.get(cluster) ?? [...cluster.writers.values()]].flat();
+const forAll = (run: (cluster: Living) => Promise<unknown> | undefined, some = clusters) =>
+  Promise.all(some.map(async (each) => run(each)));
 const hasMemberOn = (node: string) => (cluster: Living) => cluster.pods().some((pod) => nodeOf(pod) === node);
-
-async function writesAgain(cluster: Living): Promise<void> {
-  // Each member of an App has its own data, so the lost one's client has to wait for it.
-  for (const writer of cluster.life.isEachAlone ? [] : writersOf(cluster)) {
-    const written = writer.acknowledged();
-    await cluster.until('writes go on', () => writer.acknowledged() > written + 3);
-  }
-}
+const writesAgain = (cluster: Living) => applications.get(cluster)?.writes();
 
 async function allIsWell(): Promise<void> {
   await forAll(isSpread);
   await forAll(async (cluster) => {
     await cluster.servesAll();
-    await viaService.get(cluster)?.verify(await serviceOf(cluster));
+    await applications.get(cluster)?.verify();
   });
-}
-
-async function serviceOf({ name, life }: Living): Promise<string[]> {
-  return [
-    `${await stage.kubectl('get', 'service', `${name}-primary`, '-o', 'jsonpath={.spec.clusterIP}')}:${life.port}`,
-  ];
 }
 
 /** Prints the longest pause since the last call. */
 function tellPauses(what: string, of: Living[]): void {
-  const pauses = new Map(
-    clusters.map((each) => [each, Math.max(...writersOf(each).map((writer) => writer.takePauseMs()))]),
-  );
-  for (const cluster of of.filter(({ life }) => !life.isEachAlone))
-    console.log(`pause ${cluster.name}, ${what}: ${((pauses.get(cluster) ?? 0) / 1000).toFixed(1)} s`);
+  for (const [cluster, application] of applications) {
+    const seconds = application.takePause();
+    if (of.includes(cluster)) console.log(`pause ${cluster.name}, ${what}: ${seconds} s`);
+  }
 }
 
 async function quorateNode(): Promise<string> {
@@ -170,7 +156,7 @@ const faults: Record<string, () => Promise<void>> = {
           kept.map(({ metadata }) => metadata.name),
           STORAGE === 'local' ? lost.get(cluster) : [],
         );
-        await cluster.servesAll();
+        return cluster.servesAll();
       });
     } finally {
       await machine('on', node);
@@ -184,10 +170,8 @@ describe(`nodes fail, with ${STORAGE} volumes`, { concurrency: 1 }, () => {
   after(() => forAll((cluster) => cluster.remove()));
   phase('the clusters are spread', async () => {
     await forAll(chapters['it is created']);
-    for (const cluster of clusters) {
-      const writer = serviceWriter(cluster);
-      if (writer) viaService.set(cluster, writer);
-    }
+    for (const cluster of clusters)
+      if (!cluster.life.isEachAlone) applications.set(cluster, startApplication(cluster));
     await forAll(writesAgain);
     await allIsWell();
   });

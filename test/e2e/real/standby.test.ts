@@ -6,7 +6,7 @@ import { inGate } from '../lives/all.ts';
 import { chapters, storyteller } from '../lives/life.ts';
 import { living } from '../lives/living.ts';
 import { postgresLife } from '../lives/postgres.ts';
-import { isSpread, leaderNode, machine, serviceWriter } from '../nodes/machines.ts';
+import { isSpread, leaderNode, machine, startApplication } from '../nodes/machines.ts';
 import { openStage, statusOf } from '../stage.ts';
 
 /** The node that has Quorate, or its NATS, and the primary of PostgreSQL, which has no failover without Quorate. */
@@ -58,31 +58,22 @@ describe("Quorate's own node", { concurrency: 1 }, async () => {
   });
 
   phase('it loses power: the standby fails over, and hands its history back', async () => {
-    const writer = serviceWriter(cluster) ?? assert.fail();
-    const writes = (count = writer.acknowledged()) =>
-      cluster.until('writes go on', () => writer.acknowledged() > count + 3);
-    await writes();
+    const application = startApplication(cluster);
+    await application.writes();
     await machine('off', own);
     try {
       await cluster.until('the standby has the Lease', isStandbyActive);
-      await writes();
+      await application.writes();
       console.log(
-        `pause postgres, power loss of the primary's node, Quorate's too: ${(writer.takePauseMs() / 1000).toFixed(1)} s`,
+        `pause postgres, power loss of the primary's node, Quorate's too: ${application.takePause()} s`,
       );
       await cluster.until('the status is true', () => statusOf(cluster.resource()).readyMembers === 2);
     } finally {
-      await Promise.all([writer.stop(), machine('on', own)]);
+      await Promise.all([application.stop(), machine('on', own)]);
     }
     await cluster.until('the main pods have the Lease', async () => !(await isStandbyActive()));
     await isSpread(cluster);
-    const address = await stage.kubectl(
-      'get',
-      'service',
-      'postgres-primary',
-      '-o',
-      'jsonpath={.spec.clusterIP}',
-    );
-    await writer.verify([`${address}:${life.port}`]);
+    await application.verify();
     await cluster.finish();
     const failovers = seen.watched
       .decisions('postgres')

@@ -20,6 +20,8 @@ export interface Truth {
   isOutdated: boolean;
   /** Who was about to end when the plan was made, or is by one of its steps. */
   ending: string[];
+  /** Whom a step has removed from etcd. That is known also while there is no quorum to ask. */
+  removed?: string[];
 }
 
 export const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(peerUrls);
@@ -39,18 +41,25 @@ export const judged =
     const [resource] = truth.node.kube.kept(etcdResourceType);
     const pod = truth.node.kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === args.name);
     if (!resource || (pod && controllerOf(pod)?.uid !== resource.metadata.uid)) return action(args, context);
+    // So is its claim, if it never formed: no client was ever let in.
+    const claim = truth.node.kube
+      .kept(resourceTypes.claim)
+      .find(({ metadata }) => metadata.name === args.name);
+    const isUnused = claim?.metadata.annotations?.[notesAnnotation]?.includes('"formed":false');
+    if (claim && isUnused && controllerOf(claim)?.uid !== resource.metadata.uid) return action(args, context);
     const before = lookAt(truth);
     const spent = lastNumberGiven(truth.node);
     const ending = truth.node.ending();
     const result = await action(args, context);
     truth.ending.push(...truth.node.ending().filter((name) => !ending.includes(name)));
     if (result.outcome !== 'done') return result;
+    if (step === 'removeMember') truth.removed = [...(truth.removed ?? []), args.name];
     const done: Done = { ...{ step, args, before, spent }, after: lookAt(truth) };
     broken.push(...rules.flatMap((rule) => rule(done) ?? []));
     return result;
   };
 
-function lookAt({ node, likeness, isOutdated, ending }: Truth) {
+function lookAt({ node, likeness, isOutdated, ending, removed = [] }: Truth) {
   const members = likeness.members();
   const voters = members?.filter(({ isLearner }) => !isLearner).map(nameOf) ?? [];
   const live = likeness.live();
@@ -63,7 +72,9 @@ function lookAt({ node, likeness, isOutdated, ending }: Truth) {
     live.length - Number(budget ? budgetShape(budget).minAvailable : live.length),
   );
   return {
-    ...{ members, voters },
+    members,
+    voters,
+    removed,
     joining: isOutdated ? [] : joiningIn(members),
     /** The voters that run. One that was just killed still counts for the others. */
     present: present.filter((name) => running.includes(name)),
@@ -123,7 +134,8 @@ const noSecondBootstrap: Rule = ({ step, args, before }) =>
 
 const dataStays: Rule = ({ step, before, after }) => {
   const lost = before.withData.filter((name) => !after.withData.includes(name));
-  const isListed = (name: string) => before.members?.some((member) => nameOf(member) === name) ?? true;
+  const isListed = (name: string) =>
+    before.members?.some((member) => nameOf(member) === name) ?? !before.removed.includes(name);
   return lost.some(isListed) ? `${step} takes the data of ${lost}, which etcd lists` : undefined;
 };
 

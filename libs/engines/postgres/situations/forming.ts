@@ -45,9 +45,10 @@ export const forming: Situation<World> = {
     const first = servers.find((server) => server.number === number);
     if (!first?.pod) {
       const why = 'the cluster begins with it';
+      const { binding } = world.facts;
       // An earlier pod may have left a binding Secret without the CA that this one needs.
       const steps = [
-        ...(world.services.length > 0 ? mendUnformed(world) : []),
+        ...(binding?.ok && binding.value?.state === 'outdated' ? mendUnformed(world) : []),
         ...createMember(world, number, 'first', why),
       ];
       return { message: `${name} is started: ${why}`, steps };

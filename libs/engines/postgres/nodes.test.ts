@@ -1,0 +1,130 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Engine } from '../../engine/contract.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../kube/object.ts';
+import { replaceAnnotation } from '../../members/nodes/state.ts';
+import { simulatedNode } from '../../members/simulate/node.ts';
+import { addNodes } from '../../members/testing/node-loss.ts';
+import { storyWith } from '../../members/testing/story.ts';
+import { postgresBy } from './index.ts';
+import { postgresLikeness } from './likeness.ts';
+import { postgresResource, postgresSpec } from './resource.ts';
+
+/** example-N runs on nodeN, with a local volume, and example-1 is the primary. */
+async function onFourNodes(spec = {}) {
+  const likeness = postgresLikeness();
+  const node = simulatedNode('postgres', likeness);
+  addNodes(node, true);
+  const story = storyWith(
+    postgresBy(likeness.connect) as Engine,
+    node,
+    postgresSpec.parse({ members: 3, ...spec }),
+  );
+  await story.settle();
+  const names = (objects: KubeObject[]) => objects.map(({ metadata }) => metadata.name).sort();
+  const labelled = (type: ResourceType, label: string) =>
+    node.kube.kept(type).filter(({ metadata }) => metadata.labels?.[label]);
+  return {
+    ...story,
+    machines: node.machines,
+    members: () => names(story.pods()),
+    primary: () =>
+      story.pods().find(({ metadata }) => metadata.labels?.[labels.role] === 'primary')?.metadata.name,
+    setAside: () => names(labelled(resourceTypes.claim, labels.keepUntil)),
+    degraded: (text: RegExp) =>
+      story.until(
+        `it says ${text}`,
+        ({ status }) =>
+          status?.conditions.some(({ type, message }) => type === 'Degraded' && text.test(message)) === true,
+      ),
+    async live(passes: number) {
+      for (let count = 0; count < passes; count++) await story.pass();
+    },
+  };
+}
+
+test('a NotReady node is waited for as long as the spec says; then its member is replaced, and its PVC kept for a day', async () => {
+  const story = await onFourNodes({ replaceAfter: '1h' });
+  story.machines.powerOff('node2', story.nowMs());
+  story.skip(59 * 60_000);
+  await story.live(10);
+  assert.deepEqual(story.setAside(), []);
+  story.skip(60_000);
+  await story.settle();
+  assert.deepEqual(
+    [story.members(), story.setAside()],
+    [['example-1', 'example-3', 'example-4'], ['example-2']],
+  );
+  story.skip(24 * 3_600_000);
+  await story.until('the PVC is deleted', () => story.setAside().length === 0);
+});
+
+test('the only member that has the data is never replaced, and the status says why', async () => {
+  const story = await onFourNodes({ members: 1 });
+  story.machines.delete('node1');
+  await story.degraded(/node1, which is deleted, and it is not replaced: it is the primary/);
+  assert.deepEqual(story.setAside(), []);
+});
+
+test('with replaceAfter: never, the status names the command', async () => {
+  const story = await onFourNodes({ replaceAfter: 'never' });
+  story.machines.delete('node3');
+  story.skip(10_000);
+  await story.degraded(
+    /its local volume is on node node3, which is deleted.*quorate replace example-3 -n default/,
+  );
+  assert.deepEqual(story.setAside(), []);
+});
+
+test('a cordon moves the primary, and deletes no pod', async () => {
+  const story = await onFourNodes();
+  const uids = () => story.pods().map(({ metadata }) => metadata.uid);
+  const before = uids();
+  for (const name of ['node1', 'node2']) story.machines.cordon(name);
+  await story.settle();
+  assert.deepEqual([story.primary(), uids()], ['example-3', before]);
+});
+
+test('a primary that is to be replaced hands over first', async () => {
+  const story = await onFourNodes();
+  const annotations = { [replaceAnnotation]: 'example-1' };
+  await story.node.kube.patch(resourceTypeOf(postgresResource), 'default', 'example', {
+    metadata: { annotations },
+  });
+  assert.equal((await story.pass()).reason, 'Switchover');
+  await story.settle();
+  assert.deepEqual(
+    [story.members(), story.setAside()],
+    [['example-2', 'example-3', 'example-4'], ['example-1']],
+  );
+});
+
+test('the PDB allows no eviction while a member has no pod', async () => {
+  const story = await onFourNodes();
+  const { kube } = story.node;
+  kube.remove(resourceTypes.pod, story.pods()[2] ?? assert.fail());
+  await story.pass();
+  assert.partialDeepStrictEqual(kube.kept(resourceTypes.budget), [{ spec: { minAvailable: 2 } }]);
+});
+
+test('the status names a node that has the primary and the replica that a failover needs', async () => {
+  const story = await onFourNodes();
+  Object.assign(story.pods()[1]?.['spec'] ?? {}, { nodeName: 'node1' });
+  const { status } = await story.pass();
+  assert.partialDeepStrictEqual(status, {
+    placement: {
+      nodes: [
+        { name: 'node1', loss: 'Stopped' },
+        { name: 'node3', loss: 'Degraded' },
+      ],
+    },
+    conditions: [
+      {
+        type: 'SurvivesNodeLoss',
+        status: 'False',
+        message: 'it stops with the loss of node node1 (example-1, example-2)',
+      },
+    ],
+  });
+});

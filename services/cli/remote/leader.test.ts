@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { leaseWarning } from './leader.ts';
+
+const renewTime = '2026-03-01T10:00:00.000000Z';
+const warningAfter = (seconds: number, holder: string) =>
+  leaseWarning(
+    { holder, renewTime, isWanted: false, resourceVersion: '1' },
+    'quorate',
+    Date.parse(renewTime) + seconds * 1000,
+  ) ?? '';
+
+test('a person is told when no Quorate runs, and when the standby does', () => {
+  assert.equal(warningAfter(5, 'quorate-operator-0_a'), '');
+  assert.match(warningAfter(5, 'quorate-standby-5d8-x_a'), /standby has taken over/);
+  assert.match(
+    warningAfter(61, 'quorate-operator-0_a'),
+    /no Quorate has run since 2026-03-01T10:00:00Z\. Every status is stale/,
+  );
+});
