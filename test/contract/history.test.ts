@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { openHistoryMove } from '../../libs/bus/history.ts';
 import { defaultLimits } from '../../libs/bus/streams.ts';
@@ -28,14 +29,16 @@ test("a standby's history is appended to the main one, without what that has, an
       await move.forget();
       await main.bus.publishEvent(parts('next'), event('next', 1));
 
-      const stored = await Array.fromAsync(main.bus.read({ stream: 'events', signal }), ({ payload }) =>
-        JSON.parse(payload),
-      );
+      const eventsOf = ({ bus }: typeof main) =>
+        Readable.from(bus.read({ stream: 'events', signal }))
+          .map(({ payload }) => JSON.parse(payload))
+          .toArray();
+      const stored = await eventsOf(main);
       assert.deepEqual(
         stored.map(({ data, type }) => `${data.metadata.name} ${type.split('.').at(-1)}`),
         ['same added', 'changed added', 'changed modified', 'late added', 'next added'],
       );
-      assert.deepEqual(await Array.fromAsync(standby.bus.read({ stream: 'events', signal })), []);
+      assert.deepEqual(await eventsOf(standby), []);
       const handled: string[] = [];
       const consuming = { durable: 'test', kube: 'local', concurrency: 1, signal };
       main.background(main.bus.consumeEvents(consuming, async ({ id }) => void handled.push(id)));

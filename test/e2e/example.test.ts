@@ -36,7 +36,7 @@ test('the status has every field that users of the etcd operator know', async ()
     const now = watched.resource(name);
     return statusOf(now).readyMembers === 3 && conditionOf(now, 'Recovering')?.status === 'False' && now;
   });
-  const { conditions = [], ...status } = statusOf(resource);
+  const { conditions = [], placement: _, ...status } = statusOf(resource);
   assert.deepEqual(status, {
     phase: 'Running',
     controlPaused: false,
@@ -60,6 +60,9 @@ test('the status has every field that users of the etcd operator know', async ()
     Blocked: 'False',
     // The example of the etcd operator names a version of 2018.
     VersionSupported: 'False',
+    // The sandbox has one node, without a zone.
+    SurvivesNodeLoss: 'False',
+    SurvivesZoneLoss: 'Unknown',
   });
   for (const condition of conditions as unknown as Record<string, string>[]) {
     assert.match(condition['lastTransitionTime'] ?? '', /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/);

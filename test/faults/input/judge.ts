@@ -126,9 +126,10 @@ export function ignoredFields(resource: KubeObject, changed: string[]): string[]
     size: () => status.size === spec['size'],
     version: () => status['currentVersion'] === String(spec['version']).replace(/^v/, ''),
     paused: () => status['controlPaused'] === spec['paused'],
-    // What they say is for backups, and for the time when the cluster is deleted.
+    // What they say is for backups, and for the time when the cluster is deleted or a node is lost.
     backup: () => true,
     storage: () => true,
+    replaceAfter: () => true,
   };
   // What is blocked or paused as a whole needs to say only why.
   const state = stateOf(resource);
