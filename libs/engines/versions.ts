@@ -81,7 +81,7 @@ export const versions = {
       { name: '8.0', upgradesFrom: '7.0.0', tested: ['8.0.23'] },
       { name: '8.1', endOfLife: true, upgradesFrom: '8.0.0' },
       { name: '8.2', endOfLife: true, upgradesFrom: '8.0.0' },
-      { name: '8.3', upgradesFrom: '8.0.0', tested: ['8.3.7'] },
+      { name: '8.3', upgradesFrom: '8.0.0' },
     ],
   },
   zookeeper: {
