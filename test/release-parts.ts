@@ -47,7 +47,7 @@ export const releaseParts: Part[] = [
   {
     name: 'nodes',
     about:
-      "power loss, partition, drain and deletion of nodes under each engine; the loss of Quorate's node, replicated",
+      "power loss, partition, drain and deletion of nodes under each engine; the loss of Quorate's node, replicated; 30 minutes of stalls",
     commands: [
       ...['local', 'network'].flatMap((storage) =>
         nodeBatches.map((engines) => [
@@ -59,6 +59,7 @@ export const releaseParts: Part[] = [
         ]),
       ),
       [...onFourNodes, '--set', 'size=replicated', 'standby'],
+      [node, 'test/e2e/main.ts', 'stalls'],
     ],
   },
   {

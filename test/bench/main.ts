@@ -29,7 +29,7 @@ import { measureSandbox } from './sandbox.ts';
  * and side by side, and then what an event costs. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
  *
  * `npm run bench -- failover` prints how long writes pause when a node loses power or is drained, on the four nodes of KUBE_NODES.
- * LIFE names the engines.
+ * `npm run bench -- idle` prints the CPU of idle members there. LIFE names the engines.
  *
  * `npm run bench -- heap` says what is in the heap of an idle worker.
  *
@@ -45,7 +45,9 @@ try {
   else if (process.argv[2] === 'price') await price();
   else if (process.argv[2] === 'heap') await measureHeap(await ownServers(), log);
   else if (process.argv[2] === 'backup') await measureBackup(log);
-  else if (process.argv[2] === 'failover') failover();
+  else if (process.argv[2] === 'failover')
+    onFourNodes(['node-failures', 'standby'], { LIFE: 'postgres,redis', FAULTS: 'power,drain' });
+  else if (process.argv[2] === 'idle') onFourNodes(['idle'], { LIFE: 'postgres,redis,mysql,zookeeper' });
   else await members();
 } finally {
   for (const each of stop.reverse()) await each();
@@ -55,10 +57,10 @@ function numbers(name: string, standard: string): number[] {
   return (process.env[name] ?? standard).split(',').map(Number);
 }
 
-function failover(): void {
+function onFourNodes(tests: string[], defaults: Record<string, string>): void {
   const { KUBE_NODES = '../shared/nodes' } = environment;
-  const env = { LIFE: 'postgres,redis', FAULTS: 'power,drain', ...environment };
-  const options = [KUBE_NODES, '--chart-defaults', 'node-failures', 'standby'];
+  const env = { ...defaults, ...environment };
+  const options = [KUBE_NODES, '--chart-defaults', ...tests];
   process.exitCode =
     spawnSync('test/kubernetes/four-nodes.sh', options, { env, stdio: 'inherit' }).status ?? 1;
 }

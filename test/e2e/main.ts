@@ -83,8 +83,8 @@ const sandboxOnly = [
   ...['kafka', 'mongodb', 'cassandra', 'cassandra-backups'],
 ];
 
-/** They need images or an installation of their own. */
-const namedOnly = ['release-upgrade', 'versions', 'node-failures', 'standby'];
+/** They need images, an installation or a quiet machine of their own. */
+const namedOnly = ['release-upgrade', 'versions', 'node-failures', 'standby', 'stalls', 'idle'];
 
 async function runWanted(
   files: string[],

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { KubeObject } from '../../../libs/kube/object.ts';
@@ -23,7 +24,10 @@ export function containerIdOf(pod: KubeObject): string {
 /** The sandbox's node is this machine, and the id of a container its process. */
 export const sandboxNode: Node = {
   async signal(pods, signal) {
-    return pods.filter((pod) => isSent(processOf(pod), signal)).length;
+    // A container ends with its first process, but its other processes do not stop with it.
+    const isForAll = signal === 'SIGSTOP' || signal === 'SIGCONT';
+    const pids = pods.map(processOf).flatMap((pid) => (isForAll ? familyOf(pid) : pid));
+    return pids.filter((pid) => isSent(pid, signal)).length;
   },
   async empty(pod, folder) {
     const root = join(`/proc/${processOf(pod)}/root`, folder);
@@ -31,6 +35,16 @@ export const sandboxNode: Node = {
   },
   cutOff: () => Promise.reject(new Error('pods of the sandbox have no network of their own')),
 };
+
+function familyOf(pid: number): number[] {
+  try {
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ').filter(Boolean);
+    return [pid, ...children.map(Number).flatMap(familyOf)];
+  } catch (error) {
+    if (['ENOENT', 'ESRCH'].includes((error as NodeJS.ErrnoException).code ?? '')) return [];
+    throw error;
+  }
+}
 
 /** Whether there was such a process: one that has just ended is still named by the status of its pod. */
 function isSent(pid: number, signal: NodeJS.Signals): boolean {

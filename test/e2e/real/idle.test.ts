@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { chosenLives, inGate } from '../lives/all.ts';
+import { shareCpuEvenly } from '../lives/cpu-share.ts';
+import { chapters } from '../lives/life.ts';
+import { type Living, watchedLife } from '../lives/living.ts';
+import { nodeOf } from '../nodes/machines.ts';
+import { openStage } from '../stage.ts';
+
+/** `npm run bench -- idle`: the CPU of members without clients, as the kubelets count it. That includes their probes. */
+
+const seen = await openStage();
+const { stage } = seen;
+await shareCpuEvenly(stage);
+
+/** A JVM compiles for a while after its start. */
+const warmUpMs = 30_000;
+const measureMs = 60_000;
+
+interface Summary {
+  pods: { podRef: { uid: string }; cpu: { time: string; usageCoreNanoSeconds: number } }[];
+}
+
+async function cpuOf({ pods }: Living): Promise<{ usedMs: number; atMs: number }[]> {
+  return Promise.all(
+    pods().map(async (pod) => {
+      const path = `/api/v1/nodes/${nodeOf(pod)}/proxy/stats/summary?only_cpu_and_memory=true`;
+      const summary: Summary = JSON.parse(await stage.kubectl('get', '--raw', path));
+      const { cpu } = summary.pods.find(({ podRef }) => podRef.uid === pod.metadata.uid) ?? assert.fail(path);
+      return { usedMs: cpu.usageCoreNanoSeconds / 1e6, atMs: Date.parse(cpu.time) };
+    }),
+  );
+}
+
+test('members rest', { timeout: 1_800_000 }, async (context) => {
+  const clusters = chosenLives().map(([name, life]) => watchedLife(seen, name, inGate(life)));
+  context.after(() => Promise.all(clusters.map(({ remove }) => remove())));
+  await Promise.all(clusters.map(chapters['it is created']));
+  await sleep(warmUpMs);
+  const before = await Promise.all(clusters.map(cpuOf));
+  await sleep(measureMs);
+  for (const [index, cluster] of clusters.entries()) {
+    const rates = (await cpuOf(cluster)).map(({ usedMs, atMs }, member) => {
+      const first = before[index]?.[member] ?? assert.fail(`${cluster.name} has a new member`);
+      return (1000 * (usedMs - first.usedMs)) / (atMs - first.atMs);
+    });
+    const mean = rates.reduce((sum, rate) => sum + rate) / rates.length;
+    console.log(
+      `idle ${cluster.name}: ${mean.toFixed(1)} ms of CPU a second for each of ${rates.length} members`,
+    );
+  }
+});

@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { availableParallelism } from 'node:os';
+import { after, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { engineOf } from '../../libs/engines/index.ts';
+import { createRandom } from '../random.ts';
+import { chosenLives, inGate } from './lives/all.ts';
+import { chapters } from './lives/life.ts';
+import { type Living, living } from './lives/living.ts';
+import { openStage } from './stage.ts';
+
+/**
+ * No false failover: for `MINUTES` every primary is frozen for 2 s now and then, while `BUSY` processes keep the cores busy.
+ * These are the engines whose failover Quorate decides or configures.
+ */
+
+const { MINUTES = '30', BUSY = String(availableParallelism()), SEED = '1' } = process.env;
+const stallMs = 2000;
+
+const seen = await openStage();
+const clusters = chosenLives(['postgres', 'redis']).map(([name, life]) => living(seen, name, inGate(life)));
+after(() => Promise.all(clusters.map(({ remove }) => remove())));
+
+/** All members that a reconcile has seen as a primary, from the decision record of this index on. */
+function primariesOf({ name, life }: Living, from: number): string[] {
+  const records = seen.watched.decisions(name).filter(({ facts }) => facts);
+  const roles = records
+    .slice(from)
+    .flatMap(({ facts }) => Object.entries(engineOf(life.engine)?.roles?.(facts) ?? {}));
+  return [...new Set(roles.filter(([, role]) => role === life.leader).map(([member]) => member))].sort();
+}
+
+async function stall(cluster: Living, untilMs: number): Promise<void> {
+  const { name, pod } = cluster;
+  const random = createRandom(Number(SEED), name);
+  const from = seen.watched.decisions(name).filter(({ facts }) => facts).length - 1;
+  const primaries = primariesOf(cluster, from);
+  const rerun = `SEED=${SEED} MINUTES=${MINUTES} npm run e2e -- stalls`;
+  let stalls = 0;
+  for (; Date.now() < untilMs; stalls++) {
+    const frozen = [pod(random.pick(primaries))];
+    assert.ok((await seen.stage.node.signal(frozen, 'SIGSTOP')) > 0);
+    await sleep(stallMs);
+    await seen.stage.node.signal(frozen, 'SIGCONT');
+    await sleep(5000 + random.below(20_000));
+    assert.deepEqual(primariesOf(cluster, from), primaries, `${name} has failed over. Again with: ${rerun}`);
+  }
+  await cluster.finish();
+  console.log(`passed ${name}: ${stalls} stalls and no failover; ${cluster.takePause()}`);
+}
+
+test('a primary that stalls for 2 s stays the primary', { timeout: Number.POSITIVE_INFINITY }, async ({
+  signal,
+}) => {
+  await Promise.all(clusters.map(chapters['it is created']));
+  for (let count = 0; count < Number(BUSY); count++)
+    spawn(process.execPath, ['-e', 'for (;;);'], { signal }).on('error', () => undefined);
+  const untilMs = Date.now() + Number(MINUTES) * 60_000;
+  await Promise.all(clusters.map((cluster) => stall(cluster, untilMs)));
+});
