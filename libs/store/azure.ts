@@ -2,7 +2,7 @@ import type { Readable } from 'node:stream';
 import { BlobServiceClient, StorageSharedKeyCredential } from '@azure/storage-blob';
 import type { StorePlace } from './place.ts';
 import { entryOf } from './secret.ts';
-import { beginningOf, type Store } from './store.ts';
+import { beginningOf, checkRange, type Store } from './store.ts';
 
 /** There are 50,000 blocks at most, so a blob has up to 781 GiB. */
 const blockBytes = 16 << 20;
@@ -21,7 +21,7 @@ export function openAzure(
   const account = entryOf(entries, 'AZURE_STORAGE_ACCOUNT', 'storage-account');
   const key = entryOf(entries, 'AZURE_STORAGE_KEY', 'storage-key');
   const container = new BlobServiceClient(
-    endpoint ?? `https://${account}.blob.${clouds[entries['cloud'] ?? ''] ?? 'core.windows.net'}`,
+    endpoint ?? `https://${account}.blob.${clouds[entries['cloud']?.trim() ?? ''] ?? 'core.windows.net'}`,
     new StorageSharedKeyCredential(account, key),
     { retryOptions: { maxTries: 4, retryDelayInMs: 500 } },
   ).getContainerClient(name);
@@ -29,10 +29,13 @@ export function openAzure(
     async write(name, source, abortSignal) {
       await container.getBlockBlobClient(name).uploadStream(source, blockBytes, 2, { abortSignal });
     },
-    async read(name, abortSignal) {
-      const { readableStreamBody } = await container
+    async read(name, abortSignal, offset = 0) {
+      // Reads are resumed in open.ts, for all stores alike.
+      const options = { abortSignal, maxRetryRequests: 0 };
+      const { readableStreamBody, contentRange } = await container
         .getBlobClient(name)
-        .download(0, undefined, { abortSignal });
+        .download(offset, undefined, options);
+      checkRange(offset, contentRange);
       return readableStreamBody as Readable;
     },
     async list(folder, abortSignal) {

@@ -26,11 +26,19 @@ export function storeErrorOf(error: unknown, notFound: 'BACKUP_MISSING' | 'STORE
   return new QuorateError(errorCode, message, { reason, httpStatus });
 }
 
+/** Answers of 4xx after which another attempt can succeed. */
+const passing = new Set([
+  // The store has forgotten the upload, after a restart or by a lifecycle rule.
+  ...['NoSuchUpload', 'InvalidPart', 'InvalidBlockList'],
+  // The request was cut or damaged on its way.
+  ...['RequestTimeout', 'IncompleteBody', 'BadDigest', 'XAmzContentSHA256Mismatch', 'Md5Mismatch'],
+  ...['OperationAborted', 'ConditionalRequestConflict'],
+]);
+
 function codeOf(reason: string, httpStatus: number | undefined, message: string): ErrorCode | undefined {
   if (/^(NoSuchBucket|ContainerNotFound)$/.test(reason) || /bucket does not exist/.test(message))
     return 'STORE_MISSING';
-  // A store that was started again may have forgotten the upload under way. Its bucket is there, and another upload can succeed.
-  if (reason === 'NoSuchUpload') return 'STORE_UNREACHABLE';
+  if (passing.has(reason)) return 'STORE_UNREACHABLE';
   if (httpStatus === 404 || reason === 'ENOENT') return undefined;
   if (httpStatus === 507 || /^(ENOSPC|EDQUOT|QuotaExceeded)$/.test(reason)) return 'STORE_FULL';
   if (/^(EACCES|EPERM|EROFS|CredentialsProviderError)$/.test(reason)) return 'STORE_REFUSED';

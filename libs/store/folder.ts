@@ -30,7 +30,7 @@ export function folderStore(root: string): Store {
       await using folder = await open(dirname(path));
       await folder.sync();
     },
-    read: async (name) => (await open(join(root, name))).createReadStream(),
+    read: async (name, _signal, start = 0) => (await open(join(root, name))).createReadStream({ start }),
     async list(folder) {
       const beginning = beginningOf(folder);
       const home = join(root, beginning.slice(0, beginning.lastIndexOf('/') + 1));

@@ -5,7 +5,7 @@ import { QuorateError } from '../errors/catalogue.ts';
 import { chunksOf } from './chunks.ts';
 import type { StorePlace } from './place.ts';
 import { entryOf } from './secret.ts';
-import { beginningOf, type Store } from './store.ts';
+import { beginningOf, checkRange, rangeFrom, type Store } from './store.ts';
 
 /** A multiple of 256 KiB, which Google asks for. */
 const chunkBytes = 8 << 20;
@@ -44,8 +44,11 @@ export function openGcs(
       const { status, headers } = await request({
         ...{ url, method: 'PUT', body, signal },
         headers: { 'content-range': `bytes ${range}/${size}` },
-        validateStatus: (status) => status === 200 || status === 201 || status === 308,
+        validateStatus: (status) => [200, 201, 308, 404, 410].includes(status),
       });
+      // Google asks to begin the upload again (Cloud Storage, "Resumable uploads").
+      if (status === 404 || status === 410)
+        throw new QuorateError('STORE_UNREACHABLE', `the upload session has expired (${status})`);
       if (status !== 308) return;
       // It may have kept only a part of it.
       const kept = Number(/-(\d+)$/.exec(headers.get('range') ?? '')?.[1] ?? -1) + 1 - start;
@@ -69,10 +72,16 @@ export function openGcs(
         start += chunk.length;
       }
     },
-    async read(name, signal) {
-      const { data } = await request<ReadableStream>({
-        ...{ url: urlOf(name), params: { alt: 'media' }, responseType: 'stream', signal },
+    async read(name, signal, offset = 0) {
+      const range = rangeFrom(offset);
+      const { data, headers } = await request<ReadableStream>({
+        url: urlOf(name),
+        params: { alt: 'media' },
+        headers: range ? { range } : {},
+        responseType: 'stream',
+        signal,
       });
+      checkRange(offset, headers.get('content-range'));
       return Readable.fromWeb(data);
     },
     async list(folder, signal) {

@@ -36,3 +36,11 @@ test('what lets us into the store is not quoted where it is wrong', async () => 
     });
   }
 });
+
+test('the prefix of a PVC is a folder, however it is spelt, and stays inside the volume', async () => {
+  const opened = (prefix: string) => openStore({ claim: { name: 'backups', prefix } }, {}, folder);
+  await (await opened('/nightly')).write('a/data', Readable.from(['one']), signal);
+  for (const prefix of ['/nightly', 'nightly/', './nightly', '//nightly//'])
+    assert.deepEqual(await (await opened(prefix)).list('a', signal), [{ name: 'a/data', sizeBytes: 3 }]);
+  await assert.rejects(opened('../up'), /must not contain "\.\."/);
+});

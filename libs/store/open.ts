@@ -1,7 +1,9 @@
+import { posix } from 'node:path';
 import { addAbortSignal, Readable } from 'node:stream';
 import { QuorateError } from '../errors/catalogue.ts';
 import { storeErrorOf } from './errors.ts';
 import type { StorePlace } from './place.ts';
+import { resuming } from './resume.ts';
 import type { Store } from './store.ts';
 
 /**
@@ -19,8 +21,15 @@ export async function openStore(
   if (s3) return below(s3.prefix, await (await import('./s3.ts')).openS3(s3, secret));
   if (azure) return below(azure.prefix, (await import('./azure.ts')).openAzure(azure, secret));
   if (gcs) return below(gcs.prefix, (await import('./gcs.ts')).openGcs(gcs, secret));
-  if (claim) return below(claim.prefix, (await import('./folder.ts')).folderStore(mounted));
+  if (claim) return below(folderOf(claim.prefix), (await import('./folder.ts')).folderStore(mounted));
   throw new QuorateError('CONFIG_INVALID', 'the place for backups names no store');
+}
+
+/** A file system lists `/a//b` as `a/b`. An object store keeps such a prefix as it is. */
+function folderOf(prefix = ''): string {
+  if (prefix.split('/').includes('..'))
+    throw new QuorateError('CONFIG_INVALID', `the prefix "${prefix}" must not contain ".."`);
+  return posix.normalize(`/${prefix}`).slice(1);
 }
 
 /**
@@ -58,6 +67,21 @@ function below(prefix: string | undefined, store: Store): Store {
       throw storeErrorOf(error, notFound);
     }
   };
+  /** Also ends what takes no signal, such as a call on an NFS volume that hangs. */
+  async function limited<Answer>(
+    given: AbortSignal,
+    work: (signal: AbortSignal) => Promise<Answer>,
+  ): Promise<Answer> {
+    const { signal, end } = patient(given);
+    const { promise: aborted, reject } = Promise.withResolvers<never>();
+    signal.addEventListener('abort', reject, { once: true });
+    try {
+      return await named(signal, () => Promise.race([work(signal), aborted]));
+    } finally {
+      signal.removeEventListener('abort', reject);
+      end();
+    }
+  }
   return {
     async write(name, source, given) {
       const { signal, moved, end } = patient(given);
@@ -78,22 +102,32 @@ function below(prefix: string | undefined, store: Store): Store {
         body.destroy();
       }
     },
-    async read(name, given) {
-      const { signal, moved, end } = patient(given);
+    async read(name, given, offset = 0) {
+      const closed = new AbortController();
+      const { signal, moved, end } = patient(AbortSignal.any([given, closed.signal]));
+      const from = (at: number) =>
+        named(signal, () => store.read(start + name, signal, at), 'BACKUP_MISSING');
       try {
-        const source = await named(signal, () => store.read(start + name, signal), 'BACKUP_MISSING');
+        const source = resuming(await from(offset), (readBytes) => from(offset + readBytes), signal);
         const body = passOn(source, signal, moved, (error) => storeErrorOf(error, 'BACKUP_MISSING'));
-        return body.once('close', end);
+        return body.once('close', () => {
+          end();
+          if (!body.readableEnded) closed.abort();
+        });
       } catch (error) {
         end();
         throw error;
       }
     },
-    async list(folder, signal) {
-      const found = await named(signal, () => store.list(start + folder, signal));
+    async list(folder, given) {
+      const found = await limited(given, (signal) => store.list(start + folder, signal));
       return found.map(({ name, sizeBytes }) => ({ name: name.slice(start.length), sizeBytes }));
     },
-    delete: (name, signal) => named(signal, () => store.delete(start + name, signal)),
+    delete: (name, given) => limited(given, (signal) => store.delete(start + name, signal)),
+    abortUploads: (folder, isAbandoned, given) =>
+      limited(given, async (signal) =>
+        store.abortUploads?.(start + folder, (name) => isAbandoned(name.slice(start.length)), signal),
+      ),
   };
 }
 

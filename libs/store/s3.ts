@@ -1,15 +1,21 @@
+import { createHash } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { type CompletedPart, paginateListObjectsV2, S3 } from '@aws-sdk/client-s3';
 import { chunksOf } from './chunks.ts';
 import type { StorePlace } from './place.ts';
 import { entryOf } from './secret.ts';
-import { beginningOf, type Store } from './store.ts';
+import { beginningOf, checkRange, rangeFrom, type Store } from './store.ts';
 
 /**
  * Two parts are in memory, so they are small; but there are 10,000 at most. Behind 78 GiB they are larger, and an object has up to 703 GiB.
  * Cloudflare's R2 wants all of them to be of one size, and takes no more than the first 78.
  */
 const partBytes = (index: number): number => (index < 5000 ? 16 : 128) << 20;
+
+/** A bucket with Object Lock refuses uploads without a checksum, and every store knows this one. */
+const withMd5 = (Body: Buffer) => ({ Body, ContentMD5: createHash('md5').update(Body).digest('base64') });
+
+const abortTimeoutMs = 10_000;
 
 export async function openS3(
   { bucket: Bucket, region, endpoint, forcePathStyle = false, secret }: NonNullable<StorePlace['s3']>,
@@ -35,16 +41,17 @@ export async function openS3(
       let sending: Promise<unknown> = Promise.resolve();
       const Parts: CompletedPart[] = [];
       try {
-        for await (const { chunk: Body, isLast } of chunksOf(source, partBytes)) {
+        for await (const { chunk, isLast } of chunksOf(source, partBytes)) {
+          const body = withMd5(chunk);
           if (isLast && !UploadId)
-            return void (await client.putObject({ Bucket, Key, Body }, { abortSignal }));
+            return void (await client.putObject({ Bucket, Key, ...body }, { abortSignal }));
           UploadId ??= (await client.createMultipartUpload({ Bucket, Key }, { abortSignal })).UploadId;
           // One part is sent while the next is read.
           await sending;
           const part = { PartNumber: Parts.length + 1, ETag: '' };
           Parts.push(part);
           sending = client
-            .uploadPart({ Bucket, Key, UploadId, Body, PartNumber: part.PartNumber }, { abortSignal })
+            .uploadPart({ Bucket, Key, UploadId, ...body, PartNumber: part.PartNumber }, { abortSignal })
             .then(({ ETag }) => Object.assign(part, { ETag }));
           sending.catch(() => undefined);
         }
@@ -54,12 +61,18 @@ export async function openS3(
       } catch (error) {
         // A part that comes later would stay, and cost money.
         await sending.catch(() => undefined);
-        if (UploadId) await client.abortMultipartUpload({ Bucket, Key, UploadId }).catch(() => undefined);
+        const briefly = { abortSignal: AbortSignal.timeout(abortTimeoutMs) };
+        if (UploadId)
+          await client.abortMultipartUpload({ Bucket, Key, UploadId }, briefly).catch(() => undefined);
         throw error;
       }
     },
-    async read(Key, abortSignal) {
-      const { Body } = await client.getObject({ Bucket, Key }, { abortSignal });
+    async read(Key, abortSignal, offset = 0) {
+      const { Body, ContentRange } = await client.getObject(
+        { Bucket, Key, Range: rangeFrom(offset) },
+        { abortSignal },
+      );
+      checkRange(offset, ContentRange);
       return Body as Readable;
     },
     async list(folder, abortSignal) {
@@ -76,6 +89,13 @@ export async function openS3(
     async delete(Key, abortSignal) {
       await client.deleteObject({ Bucket, Key }, { abortSignal });
     },
+    async abortUploads(folder, isAbandoned, abortSignal) {
+      // One page has a thousand. The next backup finds the rest.
+      const Prefix = beginningOf(folder);
+      const { Uploads = [] } = await client.listMultipartUploads({ Bucket, Prefix }, { abortSignal });
+      for (const { Key = '', UploadId } of Uploads)
+        if (isAbandoned(Key)) await client.abortMultipartUpload({ Bucket, Key, UploadId }, { abortSignal });
+    },
   };
 }
 
@@ -84,7 +104,7 @@ const knownRegion = () => new S3().config.region().catch(() => 'us-east-1');
 
 /** The archived operators, whose kinds we serve, have other names for the same. */
 function credentialsIn(entries: Record<string, string>) {
-  const sessionToken = entries['AWS_SESSION_TOKEN'];
+  const sessionToken = entries['AWS_SESSION_TOKEN']?.trim();
   return {
     accessKeyId: entryOf(entries, 'AWS_ACCESS_KEY_ID', 'accessKeyID', 'accessKey'),
     secretAccessKey: entryOf(entries, 'AWS_SECRET_ACCESS_KEY', 'accessKeySecret', 'secretKey'),

@@ -5,13 +5,11 @@ import { pieceName, piecesBefore, piecesIn } from '../../libs/members/backup/log
 import { type Manifest, manifestName } from '../../libs/members/backup/manifest.ts';
 import { timeInName } from '../../libs/members/backup/time-name.ts';
 import type { Store } from '../../libs/store/store.ts';
+import { abandonedMs } from './abandoned.ts';
 import { isNeeded } from './needed.ts';
 import { readManifest } from './read.ts';
 
 const unitsMs: Record<string, number> = { h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_000 };
-
-/** What is left of an attempt that broke off is deleted once none can be under way any more. */
-const abandonedMs = 7 * 24 * 3_600_000;
 
 /** Of the log, there are thousands of pieces a day. */
 const mostPiecesAtOnce = 20;

@@ -6,6 +6,7 @@ import { isError, messageOf, QuorateError } from '../../libs/errors/catalogue.ts
 import type { TakeJob, Taken } from '../../libs/members/backup/job.ts';
 import { type Manifest, manifestName } from '../../libs/members/backup/manifest.ts';
 import type { Store } from '../../libs/store/store.ts';
+import { abortAbandoned } from './abandoned.ts';
 import { datedName, deleteOldFiles } from './dated.ts';
 import { deleteOld } from './delete-old.ts';
 import { type Cipher, checkPart, objectOf, readPart } from './read.ts';
@@ -42,6 +43,7 @@ function copyFor({ job, copying, password, tls, signal }: Taking): Promise<Copy>
  */
 export async function take(taking: Taking): Promise<Taken> {
   const { store, cipher, now, signal } = taking;
+  await abortAbandoned(taking.job, store, signal);
   const begun = now();
   const copy = await copyFor(taking);
   const job = taking.job.isDated ? { ...taking.job, folder: datedName(taking.job, copy, begun) } : taking.job;

@@ -1,0 +1,36 @@
+import { addAbortSignal, Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isError } from '../errors/catalogue.ts';
+import { storeErrorOf } from './errors.ts';
+
+/** A download is given up after so many cuts in a row without a byte between them. */
+const mostCuts = 5;
+
+/** The bytes of `first`, and after a cut connection the `rest` of them. */
+export function resuming(
+  first: Readable,
+  rest: (readBytes: number) => Promise<Readable>,
+  signal: AbortSignal,
+): Readable {
+  // It may fail before it is read. The loop is told then.
+  const watched = (stream: Readable) => addAbortSignal(signal, stream).on('error', () => undefined);
+  let source: Readable | undefined = watched(first);
+  async function* blocks() {
+    for (let readBytes = 0, cuts = 0; ; ) {
+      try {
+        source ??= watched(await rest(readBytes));
+        for await (const block of source as AsyncIterable<Buffer>) {
+          [readBytes, cuts] = [readBytes + block.length, 0];
+          yield block;
+        }
+        return;
+      } catch (error) {
+        const isCut = isError(storeErrorOf(error, 'BACKUP_MISSING'), 'STORE_UNREACHABLE');
+        if (signal.aborted || !isCut || ++cuts > mostCuts) throw error;
+        source = undefined;
+        await sleep(50 * 2 ** cuts, undefined, { signal });
+      }
+    }
+  }
+  return Readable.from(blocks(), { objectMode: false });
+}

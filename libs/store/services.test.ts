@@ -1,0 +1,120 @@
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { type TestContext, test } from 'node:test';
+import { isError } from '../errors/catalogue.ts';
+import { openStore } from './open.ts';
+
+/** What the real services do and their emulators do not, each played by a small server on loopback. */
+
+const { signal } = new AbortController();
+const secret = {
+  AWS_ACCESS_KEY_ID: 'dummy',
+  AWS_SECRET_ACCESS_KEY: 'dummy',
+  AZURE_STORAGE_ACCOUNT: 'dummy',
+  AZURE_STORAGE_KEY: 'ZHVtbXk=',
+  'access-token': 'dummy',
+};
+const places = {
+  s3: (endpoint: string) => ({
+    s3: { bucket: 'b', region: 'here', endpoint, forcePathStyle: true, secret: 's' },
+  }),
+  gcs: (endpoint: string) => ({ gcs: { bucket: 'b', endpoint, secret: 's' } }),
+  azure: (endpoint: string) => ({ azure: { container: 'b', endpoint: `${endpoint}/dummy`, secret: 's' } }),
+};
+
+type Serve = (request: IncomingMessage, reply: ServerResponse, body: Buffer) => unknown;
+
+async function storeThat(t: TestContext, kind: keyof typeof places, serve: Serve) {
+  const server = createServer(async (request, reply) => serve(request, reply, await buffer(request)));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => server.close().closeAllConnections());
+  return openStore(places[kind](`http://127.0.0.1:${(server.address() as AddressInfo).port}`), secret, '');
+}
+
+const bytes = (size: number) => Readable.from([Buffer.alloc(size, 'data')], { objectMode: false });
+const refuse = (reply: ServerResponse, code: string) =>
+  reply.writeHead(400).end(`<Error><Code>${code}</Code></Error>`);
+const isWorthRetrying = (error: unknown) => isError(error, 'STORE_UNREACHABLE') && error.retryable;
+
+test('a bucket with Object Lock takes small and large objects', async (t) => {
+  let puts = 0;
+  const store = await storeThat(t, 's3', ({ method, headers }, reply, body) => {
+    if (method === 'POST') return reply.end('<Result><UploadId>1</UploadId></Result>');
+    if (headers['content-md5'] !== createHash('md5').update(body).digest('base64'))
+      return refuse(reply, 'InvalidRequest');
+    puts++;
+    return reply.writeHead(200, { etag: 'x' }).end();
+  });
+  await store.write('small', bytes(10), signal);
+  await store.write('large', bytes(17 << 20), signal);
+  assert.equal(puts, 3);
+});
+
+for (const status of [404, 410])
+  test(`an upload session of GCS that ends in ${status} is worth another attempt`, async (t) => {
+    const store = await storeThat(t, 'gcs', ({ method, headers }, reply) =>
+      reply.writeHead(method === 'POST' ? 200 : status, { location: `http://${headers.host}/session` }).end(),
+    );
+    await assert.rejects(store.write('object', bytes(10), signal), isWorthRetrying);
+  });
+
+test('RequestTimeout of S3 is worth another attempt', async (t) => {
+  // The client's own retries would wait for seconds.
+  t.mock.method(Math, 'random', () => 0);
+  const store = await storeThat(t, 's3', (_request, reply) => refuse(reply, 'RequestTimeout'));
+  await assert.rejects(store.write('object', bytes(10), signal), isWorthRetrying);
+});
+
+const object = Buffer.from(Array.from({ length: 3000 }, (_, index) => index % 251));
+
+/** Cuts each connection after 1000 bytes. */
+const cutting =
+  (honoursRange: boolean): Serve =>
+  ({ headers }, reply) => {
+    const asked = /bytes=(\d+)-/.exec(String(headers['x-ms-range'] ?? headers.range))?.[1];
+    const from = honoursRange ? Number(asked ?? 0) : 0;
+    reply.writeHead(from > 0 ? 206 : 200, {
+      etag: 'x',
+      'content-length': object.length - from,
+      ...(from > 0 && { 'content-range': `bytes ${from}-${object.length - 1}/${object.length}` }),
+    });
+    if (from + 1000 >= object.length) reply.end(object.subarray(from));
+    else reply.write(object.subarray(from, from + 1000), () => setTimeout(() => reply.destroy(), 100));
+  };
+
+for (const kind of ['s3', 'gcs', 'azure'] as const)
+  test(`a download from ${kind} resumes where its connection was cut`, async (t) => {
+    const store = await storeThat(t, kind, cutting(true));
+    assert.deepEqual(await buffer(await store.read('object', signal)), object);
+  });
+
+test('a download fails where the store would send the beginning again', async (t) => {
+  const store = await storeThat(t, 'gcs', cutting(false));
+  await assert.rejects(buffer(await store.read('object', signal)), /cannot resume/);
+});
+
+test('a list or a deletion that is never answered is given up', async (t) => {
+  const store = await storeThat(t, 'gcs', () => undefined);
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const calls = [store.list('', signal), store.delete('object', signal)];
+  t.mock.timers.tick(15 * 60_000);
+  await Promise.all(calls.map((call) => assert.rejects(call, isWorthRetrying)));
+});
+
+test('only abandoned uploads are aborted', async (t) => {
+  const aborted: string[] = [];
+  const store = await storeThat(t, 's3', ({ method, url = '' }, reply) => {
+    if (method === 'DELETE') return reply.writeHead(204).end(void aborted.push(url.split('?')[0] ?? ''));
+    const uploads = ['old', 'new'].map(
+      (name) => `<Upload><Key>a/${name}</Key><UploadId>1</UploadId></Upload>`,
+    );
+    return reply.end(`<Result>${uploads.join('')}</Result>`);
+  });
+  await store.abortUploads?.('a', (name) => name === 'a/old', signal);
+  assert.deepEqual(aborted, ['/b/a/old']);
+});
