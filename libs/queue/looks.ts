@@ -22,7 +22,7 @@ export type Looked = 'same' | Wake | 'unknown';
 export type LookHandler = (key: string, note: unknown, signal: AbortSignal) => Promise<Looked>;
 
 /** How often to ask at least whether there are new looks. So a first one may be this late, if it is due sooner. */
-const askEveryMs = 5000;
+const askEveryMs = 2000;
 /** No more begin together: events that come meanwhile wait for them at each of their steps. */
 const mostAtOnce = 10;
 /** No looks are closer together, whatever a run has asked for. */

@@ -47,6 +47,13 @@ describe('looks', () => {
     assert.equal(looks.after(reading, pass({ members: calm })).requeueAfterMs, 45_000);
   });
 
+  test('begin within two seconds of a change where a primary is watched', () => {
+    const watching = { ...engine, look: { ...engine.look, critical: () => ['a'] } } as typeof engine;
+    const woken = { ...pass({ members: calm }), wokenBy: ['an event'] };
+    assert.deepEqual(looks.after(watching, woken), { requeueAfterMs: 2000 });
+    assert.deepEqual(looks.after(engine, woken), { requeueAfterMs: 10_000 });
+  });
+
   test('name what has changed, for a pass', async () => {
     says.set('at b', 'leads');
     assert.deepEqual(await later(resting()), { eventId: 'look/b' });

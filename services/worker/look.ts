@@ -70,7 +70,11 @@ export function createLooks(options: {
       const { requeueAfterMs = Math.max(0, dueAtMs - now()) } = decision.plan ?? {};
       if (requeueAfterMs === Number.POSITIVE_INFINITY) return {};
       const sight = sightOf(engine, decision);
-      if (sight === undefined) return { requeueAfterMs };
+      // Looks begin after a pass that nothing woke. Until then, a failed primary would go unseen.
+      const isWatched =
+        decision.wokenBy.length > 0 && decision.facts && engine.look?.critical?.(decision.facts).length;
+      if (sight === undefined)
+        return { requeueAfterMs: isWatched ? Math.min(requeueAfterMs, criticalMs) : requeueAfterMs };
       const restMs = engine.look?.isUnwatched?.(decision.facts) ? Math.min(periodMs, unwatchedMs) : periodMs;
       // Clusters that were all woken at once drift apart by this.
       const passAtMs = Math.min(dueAtMs, Math.round(now() + restMs * (0.75 + random() / 4)));

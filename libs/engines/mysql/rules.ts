@@ -1,5 +1,6 @@
 import { memberHost } from '../../members/names.ts';
 import { passwordSecretName } from '../../members/password.ts';
+import { readinessBy } from '../../members/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { majorityOf } from '../../members/serving.ts';
 import { versions } from '../versions.ts';
@@ -110,10 +111,7 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
     ...(spec.hostNetwork && { hasHostNetwork: true }),
     ...(spec.sslSecret && { secrets: { [tlsFolder]: spec.sslSecret.name } }),
     // One that is out of its group has old data, or none yet.
-    readinessProbe: {
-      exec: { command: ['sh', '-c', `${asked(isReady)} | grep -qx 1`] },
-      ...{ periodSeconds: 3, timeoutSeconds: 5, failureThreshold: 2 },
-    },
+    readinessProbe: readinessBy(`${asked(isReady)} | grep -qx 1`),
     // However long it takes to recover, or to bring its data to a newer version.
     startupProbe: {
       tcpSocket: { port: clientPort },

@@ -1,5 +1,6 @@
 import { roleServiceName } from '../../members/names.ts';
 import { passwordSecretName } from '../../members/password.ts';
+import { readinessBy } from '../../members/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { versions } from '../versions.ts';
@@ -100,10 +101,7 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     restore: ['sh', '-c', unpack],
     // A replica that copies nobody has old data.
-    readinessProbe: {
-      exec: { command: withPrograms(isReady) },
-      ...{ periodSeconds: 3, timeoutSeconds: 5, failureThreshold: 3 },
-    },
+    readinessProbe: readinessBy(`${programs}; ${isReady}`),
     // However long it takes to copy the data, or to replay it.
     startupProbe: {
       tcpSocket: { port: clientPort },
@@ -112,7 +110,7 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
     // One that gets the data of the primary does not listen meanwhile; 2: nobody answers.
     livenessProbe: {
       exec: { command: withPrograms(`[ -e ${anewFile} ] || pg_isready --quiet || [ $? != 2 ]`) },
-      ...{ periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 3 },
+      ...{ periodSeconds: 30, timeoutSeconds: 10, failureThreshold: 2 },
     },
     // It writes all that it has in memory before it ends.
     endsWithinSeconds: 120,

@@ -1,5 +1,6 @@
 import { memberHost, roleServiceName } from '../../members/names.ts';
 import { passwordLine, passwordSecretName } from '../../members/password.ts';
+import { readinessBy } from '../../members/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls.ts';
@@ -219,11 +220,7 @@ function process({
     dataFolder: '/data',
     ...(files && { secrets: { [tlsFolder]: files.secret } }),
     beforeEnd: ['sh', '-c', untilSwitchover(askHealth(files ? withTls : ''))],
-    readinessProbe: {
-      exec: { command: ['sh', '-c', `${askHealth(files ? withTls : '')} ${isReady}`] },
-      // On a busy node it takes seconds to start its programs. They end by themselves also where Redis hangs.
-      ...{ periodSeconds: 3, timeoutSeconds: 5, failureThreshold: 3 },
-    },
+    readinessProbe: readinessBy(`${askHealth(files ? withTls : '')} ${isReady}`),
     // It logs an error for everybody who comes to its port for TLS and says nothing.
     ...(!files && { startupProbe, livenessProbe }),
   };

@@ -1,5 +1,6 @@
 import { memberHost } from '../../members/names.ts';
 import { passwordSecretName } from '../../members/password.ts';
+import { readinessBy } from '../../members/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { majorityOf } from '../../members/serving.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
@@ -48,10 +49,10 @@ function template(spec: ZookeeperSpec): Template {
 }
 
 /** Whether the server answers so to this word. `isTls`: it hears nothing else. */
-function answers(word: string, answer: string, isTls = false): string[] {
+function answers(word: string, answer: string, isTls = false): string {
   const tls = `printf ${word} | openssl s_client -quiet -connect $HOSTNAME:${ports.client} 2>/dev/null | grep -q ${answer}`;
   const plain = `exec 3<>/dev/tcp/$HOSTNAME/${ports.client}; printf ${word} >&3; grep -q ${answer} <&3`;
-  return ['bash', '-c', isTls ? tls : plain];
+  return isTls ? tls : plain;
 }
 
 function process({
@@ -77,13 +78,10 @@ function process({
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     // Without a majority it does not serve.
-    readinessProbe: {
-      exec: { command: answers('srvr', '^Mode:', tls?.members?.isOnly) },
-      ...{ periodSeconds: 2, timeoutSeconds: 3, failureThreshold: 2 },
-    },
+    readinessProbe: readinessBy(answers('srvr', '^Mode:', tls?.members?.isOnly), 'bash'),
     // However long it takes to read its data. Its port is open before that.
     startupProbe: {
-      exec: { command: answers('ruok', 'imok', tls?.members?.isOnly) },
+      exec: { command: ['bash', '-c', answers('ruok', 'imok', tls?.members?.isOnly)] },
       ...{ periodSeconds: 2, timeoutSeconds: 3, failureThreshold: 1_000_000 },
     },
     livenessProbe: {

@@ -158,9 +158,16 @@ export const setZone = ({ name, uid, annotations }: SetZone, context: ActContext
   patchSeen('pod', name, { metadata: { uid, annotations } }, context);
 
 /** Puts these labels on the very object that was seen, and leaves its other ones. */
-export function setLabels(args: SetLabels, context: ActContext): Promise<StepOutcome> {
+export async function setLabels(args: SetLabels, context: ActContext): Promise<StepOutcome> {
   const { type, name, uid, labels } = args;
-  return patchSeen(type, name, { metadata: { uid, labels } }, context);
+  try {
+    return await patchSeen(type, name, { metadata: { uid, labels } }, context);
+  } catch (error) {
+    // An evicted primary may go while its label is taken off. That must not hold up the failover.
+    const isGone = isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404;
+    if (!isGone || Object.values(labels).some((value) => value !== null)) throw error;
+    return { outcome: 'nothing', detail: 'it is gone' };
+  }
 }
 
 /** Changes the very object that was seen, whose uid the patch has. */
