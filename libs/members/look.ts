@@ -10,14 +10,14 @@ export interface Looking<Said> {
   ask(address: string, signal: AbortSignal): Promise<Said>;
   /** Whether an answer tells all that matters of its member. */
   isWell(said: Said): boolean;
-  /** The database elects nobody, so the leader in the notes is asked more often. */
-  watchesLeader?: true;
+  /** Clients find the primary by a label that Quorate moves, so it is asked more often. */
+  watchesPrimary?: true;
 }
 
 /**
  * Whether all members of a cluster at rest answer as they did. All else that a pass observes is watched.
  */
-export const lookAt = <Said>({ port, ask, isWell, watchesLeader }: Looking<Said>): Look<Facts<Said>> => ({
+export const lookAt = <Said>({ port, ask, isWell, watchesPrimary }: Looking<Said>): Look<Facts<Said>> => ({
   answers({ pods, claims, services, budgets, password, binding, certificates, loaders, members }) {
     // What could not be read may have changed by then, and its event has had its pass.
     if (![claims, services, budgets, password, binding, certificates].every((read) => read?.ok !== false))
@@ -35,9 +35,9 @@ export const lookAt = <Said>({ port, ask, isWell, watchesLeader }: Looking<Said>
     return answers.length === pods.value.length ? Object.fromEntries(answers) : undefined;
   },
   ask,
-  critical({ resource }) {
-    const leader = resource?.notes.state === 'recorded' ? resource.notes.notes.leader : undefined;
-    return watchesLeader && leader && Object.keys(leader.followers).length > 0 ? [leader.name] : [];
+  critical({ pods }) {
+    if (!watchesPrimary || !pods.ok || pods.value.length < 2) return [];
+    return pods.value.filter(({ role }) => role === 'primary').map(({ name }) => name);
   },
   isUnwatched: ({ users, password }) =>
     (users?.ok === true && Object.keys(users.value).length > 0) ||

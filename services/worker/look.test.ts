@@ -54,6 +54,14 @@ describe('looks', () => {
     assert.deepEqual(looks.after(engine, woken), { requeueAfterMs: 10_000 });
   });
 
+  test('ask the members of a cluster at rest, also where its plan wants no other pass', () => {
+    const { plan: { requeueAfterMs, ...plan } = assert.fail(), ...rest } = pass({ members: calm });
+    assert.equal(looks.after(engine, { ...rest, plan }).look?.everyMs, 10_000);
+    assert.deepEqual(looks.after(engine, { ...rest, plan, wokenBy: ['an event'] }), {
+      requeueAfterMs: 10_000,
+    });
+  });
+
   test('name what has changed, for a pass', async () => {
     says.set('at b', 'leads');
     assert.deepEqual(await later(resting()), { eventId: 'look/b' });

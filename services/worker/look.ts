@@ -32,6 +32,13 @@ function dueIn({ members, critical }: Sight, nowMs: number): Sight {
   return { members: Object.fromEntries(Object.entries(members).filter(([name]) => critical.includes(name))) };
 }
 
+/** Looks begin after a pass that nothing woke. A member may fail before that, and no event tells of it for a minute. */
+function untilAskedAgainMs({ look }: Engine, { facts, wokenBy }: Decision): number {
+  if (!look || !facts) return Number.POSITIVE_INFINITY;
+  if (wokenBy.length > 0 && look.critical?.(facts).length) return criticalMs;
+  return Object.keys(look.answers(facts) ?? {}).length > 0 ? longestMs : Number.POSITIVE_INFINITY;
+}
+
 /** So often a cluster at rest gets a pass that goes by something unwatched, in milliseconds: as often as a pod hears of its Secrets. */
 const unwatchedMs = 60_000;
 
@@ -67,14 +74,11 @@ export function createLooks(options: {
       const isHeld = decision.approval?.state === 'held' && decision.steps.length === 0;
       if (isHeld && decision.plan?.steps.length) return { requeueAfterMs: longestMs };
       const { dueAtMs = Number.POSITIVE_INFINITY } = decision.plan ?? {};
-      const { requeueAfterMs = Math.max(0, dueAtMs - now()) } = decision.plan ?? {};
+      const { requeueAfterMs: plannedMs = Math.max(0, dueAtMs - now()) } = decision.plan ?? {};
+      const requeueAfterMs = Math.min(plannedMs, untilAskedAgainMs(engine, decision));
       if (requeueAfterMs === Number.POSITIVE_INFINITY) return {};
       const sight = sightOf(engine, decision);
-      // Looks begin after a pass that nothing woke. Until then, a failed primary would go unseen.
-      const isWatched =
-        decision.wokenBy.length > 0 && decision.facts && engine.look?.critical?.(decision.facts).length;
-      if (sight === undefined)
-        return { requeueAfterMs: isWatched ? Math.min(requeueAfterMs, criticalMs) : requeueAfterMs };
+      if (sight === undefined) return { requeueAfterMs };
       const restMs = engine.look?.isUnwatched?.(decision.facts) ? Math.min(periodMs, unwatchedMs) : periodMs;
       // Clusters that were all woken at once drift apart by this.
       const passAtMs = Math.min(dueAtMs, Math.round(now() + restMs * (0.75 + random() / 4)));

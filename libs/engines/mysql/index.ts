@@ -32,7 +32,7 @@ export function mysqlBy(
     const server = connect(ip, { timeoutMs: answerTimeoutMs, signal });
     return answer(() => server.look()).finally(() => server.close());
   };
-  const look = lookAt<MysqlSaid>({ ask, isWell: ({ ok }) => ok });
+  const look = lookAt<MysqlSaid>({ ask, isWell: ({ ok }) => ok, watchesPrimary: true });
   return {
     ...planner,
     owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],

@@ -38,7 +38,7 @@ export function postgresBy(
       const log = observeLog(askLog, context);
       return { ...(await observeWithCredentials(postgresRules, known, ask, context)), log: await log };
     },
-    look: lookAt<PostgresSaid>({ ask, isWell: ({ ok }) => ok, watchesLeader: true }),
+    look: lookAt<PostgresSaid>({ ask, isWell: ({ ok }) => ok, watchesPrimary: true }),
     steps: postgresSteps(connect, (ip) => known.get(ip)?.passwords),
     simulate: (observed) =>
       aheadOf(observed, () => {

@@ -38,7 +38,7 @@ export function redisBy(connectTo: Connect, now: () => number): Engine<RedisSpec
       port: clientPort,
       ask: (address, signal) => ask(address.replace(/:\d+$/, '').replace(/^\[|\]$/g, ''), signal),
       isWell: ({ ok }) => ok,
-      watchesLeader: true,
+      watchesPrimary: true,
     }),
     steps: redisSteps(connect, now, (ip) => known.get(ip)?.passwords),
     simulate: (observed) =>
