@@ -56,7 +56,8 @@ export function groupOf(
         said: answer?.ok ? answer.value : undefined,
       };
     });
-  const group = servers.filter(isLiving).filter(({ said }) => isServing(said));
+  const serving = servers.filter(isLiving).filter(({ said }) => isServing(said));
+  const group = serving.filter((server) => !serving.some((other) => hasExpelled(other, server)));
   // For a moment one may still see the primary of before.
   const votes = group.flatMap(({ said }) => said.group.filter(({ isPrimary }) => isPrimary));
   const votesFor = ({ name }: Server) => votes.filter((peer) => peer.name === name).length;
@@ -64,6 +65,11 @@ export function groupOf(
   const [primary] = group.every(({ said }) => said.isMultiPrimary) ? leading.sort(byRank) : leading;
   return { servers, group, primary };
 }
+
+const sees = ({ said }: Living, { name }: Living): boolean => said.group.some((peer) => peer.name === name);
+
+/** After a partition, an expelled member hears the others again and calls itself online for some seconds. */
+const hasExpelled = (one: Living, other: Living): boolean => sees(other, one) && !sees(one, other);
 
 const isFound = ({ pod }: Living): number => Number(pod.role === roles.primary);
 
