@@ -19,6 +19,7 @@ import { addUpgrade } from './commands/upgrade.ts';
 import { addUsage } from './commands/usage.ts';
 import { addWhy } from './commands/why.ts';
 import { addKubectlFlags, commandFirst } from './kubectl-flags.ts';
+import { printable } from './show/screen.ts';
 
 /** `isPlugin`: it was started as `kubectl quorate`. */
 export function createProgram(isPlugin = false): Command {
@@ -63,7 +64,7 @@ export async function runProgram([, path = '', ...given]: string[]): Promise<num
   } catch (error) {
     // Commander has said it already, help included.
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
-    console.error(`quorate: ${messageOf(error)}`);
+    console.error(`quorate: ${printable(messageOf(error))}`);
     if (error instanceof QuorateError) console.error(error.help);
     // An error without a name is a fault of ours, and its place is what we need to mend it.
     else if (error instanceof Error) console.error(error.stack);

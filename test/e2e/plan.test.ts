@@ -268,6 +268,36 @@ test('without quorum every edit is blocked, since when quorum was lost, and noth
   assert.equal(blockedNow(cluster)?.since, foreseen.blocked?.since);
 });
 
+test('what kubectl or the operator would refuse is refused, with what to type', async () => {
+  const postgres = (spec: object, more = {}) => ({
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Postgres',
+    metadata: { name: 'typo' },
+    spec,
+    ...more,
+  });
+  const refusals: [object, RegExp][] = [
+    [postgres({ pasword: {}, TLS: {} }), /unknown field "spec\.TLS", unknown field "spec\.pasword"/],
+    [postgres({}, { metdata: {} }), /unknown field "metdata"/],
+    [postgres({ version: 17.1 }), /spec\.version: must be a whole version in quotes/],
+    [
+      postgres({ backup: { to: { claim: { name: 'b' } }, keep: '1m' } }),
+      /spec\.backup\.keep: must be a number of backups/,
+    ],
+    [postgres({ config: { big: 'x'.repeat(70_000) } }), /spec\.config\.big makes the spec/],
+    [{ ...postgres({}), kind: 'Postgre' }, /has Postgre typo/],
+  ];
+  for (const [manifest, pattern] of refusals) {
+    const { code, said } = await quorate(['apply', '--yes', '-f', '-'], manifest);
+    assert.deepEqual([code, pattern.test(said)], [1, true], said);
+  }
+  assert.equal(await stage.get('postgreses', 'typo'), undefined);
+  const { out } = await quorate(['plan', '-f', '-'], postgres({ tls: null, config: { '\x1b[2J': 1 } }));
+  assert.match(out, /spec\.tls has no value.*"tls: \{\}".*\\u001b\[2J/s);
+  const large = { ...postgres({ image: 'nginx:1', members: 1000 }), kind: 'App' };
+  assert.match((await quorate(['plan', '-f', '-'], large)).said, /takes more than 10 s to simulate/);
+});
+
 const specNow = ({ name }: TestCluster) => (watched.resource(name)?.['spec'] ?? {}) as Partial<Spec>;
 
 const isBlockedAs = ({ name }: TestCluster, reason: string): boolean => {

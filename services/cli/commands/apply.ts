@@ -66,8 +66,8 @@ async function apply(options: ApplyOptions, command: Command): Promise<void> {
   const { manifests, others } = await readManifests(options.file, present, engines);
   // Whoever may edit a cluster need not have rights beyond its namespace.
   const namespaces = [...new Set(manifests.map(({ key }) => key.namespace))];
-  const kube = connectKube({ id, kubeconfigPath, namespaces, fieldManager });
-  const dryKube = connectKube({ id, kubeconfigPath, dryRun: true });
+  const kube = connectKube({ id, kubeconfigPath, namespaces, fieldManager, isStrict: true });
+  const dryKube = connectKube({ id, kubeconfigPath, dryRun: true, isStrict: true });
   const looking: Looking = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
   const screen = openScreen(process.stdout);
   try {

@@ -80,7 +80,7 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
   if (drain !== undefined) return planOutage({ drain }, options);
   const { kube: id, kubeconfigPath } = await findPlace(options.dir, options.kube);
   const kube = connectKube({ id, kubeconfigPath });
-  const dryKube = connectKube({ id, kubeconfigPath, dryRun: true });
+  const dryKube = connectKube({ id, kubeconfigPath, dryRun: true, isStrict: true });
   const looking: Looking = { kube, dryKube, now: Date.now, signal: new AbortController().signal };
   try {
     const foreseen: Foreseen[] = [];
@@ -92,7 +92,9 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
     if (key && deleted) foreseen.push(await planDeletion(looking, deleted, key));
     if (options.file !== undefined) {
       const namespace = namespaceFrom(options.namespace);
-      const { manifests } = await readManifests(options.file, namespace, engines);
+      const { manifests, others } = await readManifests(options.file, namespace, engines);
+      if (others.length > 0)
+        openScreen(process.stderr).line(`Not planned, as no clusters: ${others.join(', ')}`);
       for (const manifest of manifests) foreseen.push(await planEdit(looking, manifest));
     }
     show(foreseen, options);

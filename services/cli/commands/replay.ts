@@ -16,6 +16,7 @@ import { detailLines, reportLines } from '../replay/lines.ts';
 import { findAt, type Result, replayAll } from '../replay/results.ts';
 import { survey, surveyLines } from '../replay/survey.ts';
 import { paintFor } from '../show/paint.ts';
+import { printLines } from '../show/screen.ts';
 import { addRedelivery, type RedeliverOptions, redeliverRecords } from './redeliver.ts';
 
 export interface ReplayOptions extends RedeliverOptions {
@@ -109,7 +110,7 @@ async function replay(text: string | undefined, options: ReplayOptions, command:
   const decisions = entries.flatMap((entry) => ('decision' in entry ? [entry.decision] : []));
   if (decisions.length === 0) return;
   const results = replayAll(decisions, planners);
-  const print = (lines: string[]) => console.log(lines.join('\n'));
+  const print = (lines: string[]) => printLines(lines.join('\n'));
   const paint = paintFor(process.stdout);
   let seen = results;
   if (options.at !== undefined) {
@@ -130,9 +131,9 @@ async function replayEvery({ since, json, kube, dir }: ReplayOptions): Promise<v
     const kept = await bus.keptSince('decisions');
     const wanted = { kube: kubeFrom(kube), since: since ? { decisions: since } : {}, signal };
     const found = await survey(eachDecision(bus, wanted), planners);
-    console.log(json ? surveyJson(found) : surveyLines(found, paintFor(process.stdout)).join('\n'));
+    printLines(json ? surveyJson(found) : surveyLines(found, paintFor(process.stdout)).join('\n'));
     if (!json && kept && (!since || kept > since))
-      console.log(`What is kept begins at ${kept.toISOString()}.`);
+      printLines(`What is kept begins at ${kept.toISOString()}.`);
     const { equal, different, unreadable } = found.counts;
     if (different > 0) process.exitCode = exitCodes.different;
     else if (equal > 0 && unreadable === 0) process.exitCode = exitCodes.equal;
@@ -148,7 +149,7 @@ async function walk(results: Result[]): Promise<Result[]> {
   try {
     for (const [index, result] of results.entries()) {
       seen.push(result);
-      console.log(detailLines(result, paint, false).join('\n'));
+      printLines(detailLines(result, paint, false).join('\n'));
       for (let isNext = index === results.length - 1; !isNext; ) {
         input.setPrompt(
           paint('dim', `${index + 1} of ${results.length}: Enter for the next, f for its facts, q to end > `),
@@ -156,7 +157,7 @@ async function walk(results: Result[]): Promise<Result[]> {
         input.prompt();
         const { value, done } = await answers.next();
         if (done || value.trim() === 'q') return seen;
-        if (value.trim() === 'f') console.log(detailLines(result, paint, true).join('\n'));
+        if (value.trim() === 'f') printLines(detailLines(result, paint, true).join('\n'));
         else isNext = true;
       }
     }

@@ -26,6 +26,7 @@ import { planEdit } from '../remote/foreseer.ts';
 import { confirm } from '../show/confirm.ts';
 import { forecastLines } from '../show/forecast.ts';
 import { paintFor } from '../show/paint.ts';
+import { printLines } from '../show/screen.ts';
 
 interface UpgradeOptions {
   to: string;
@@ -86,16 +87,16 @@ async function upgrade(engine: string, options: UpgradeOptions, command: Command
     const chosen = await chosenClusters(database, asked, { ...looking, namespace });
     const spec = { ...asked, to: wholeVersion(database, chosen, asked.to) };
     const behind = chosen.filter((cluster) => isBehind(clusterFact(cluster, spec.to), spec.to));
-    if (behind.length === 0) return console.log(`None of ${chosen.length} clusters is behind ${spec.to}.`);
+    if (behind.length === 0) return printLines(`None of ${chosen.length} clusters is behind ${spec.to}.`);
     const unmeant = overreach(
       chosen.map((cluster) => clusterFact(cluster, spec.to)),
       spec,
     );
-    if (unmeant) console.log(`Blocked: ${unmeant.rule}: ${unmeant.evidence}.\nTo go on, ${unmeant.action}.`);
+    if (unmeant) printLines(`Blocked: ${unmeant.rule}: ${unmeant.evidence}.\nTo go on, ${unmeant.action}.`);
     const isClear = !unmeant && (await foreseeAll(looking, database, spec, behind));
     if (isClear && options.dryRun) return;
     if (!isClear || !(options.yes || (await confirm('Begin?', process.stdin, process.stderr)))) {
-      console.log('Nothing was begun.');
+      printLines('Nothing was begun.');
       process.exitCode = 1;
       return;
     }
@@ -103,8 +104,8 @@ async function upgrade(engine: string, options: UpgradeOptions, command: Command
     const typed = { apiVersion: apiVersionOf(upgradeType), kind: upgradeType.kind };
     await kube.create(upgradeType, { ...typed, metadata: { namespace, name }, spec });
     const it = `upgrades.quorate.io ${name} --namespace ${namespace}`;
-    console.log(`Begun. Watch it, or pause it:\n  kubectl get ${it} --watch`);
-    console.log(`  kubectl patch ${it} --type merge -p '{"spec":{"paused":true}}'`);
+    printLines(`Begun. Watch it, or pause it:\n  kubectl get ${it} --watch`);
+    printLines(`  kubectl patch ${it} --type merge -p '{"spec":{"paused":true}}'`);
   } finally {
     await Promise.all([kube.close(), dryKube.close()]);
   }
@@ -148,10 +149,10 @@ async function foreseeAll(
     const wave = ends.findIndex((last) => index < last) + 1;
     const how = `${steps.length} ${steps.length === 1 ? 'step' : 'steps'}, then ${reason}`;
     const way = `${versionOf(cluster)} → ${versionOf(editedTo(cluster, to))}`;
-    console.log(`Wave ${wave}  ${foreseen.key}  ${way}  ${how}`);
+    printLines(`Wave ${wave}  ${foreseen.key}  ${way}  ${how}`);
     if (end === 'rests') continue;
     isClear = false;
-    console.log(['', ...forecastLines(foreseen, paintFor(process.stdout)), ''].join('\n'));
+    printLines(['', ...forecastLines(foreseen, paintFor(process.stdout)), ''].join('\n'));
   }
   return isClear;
 }

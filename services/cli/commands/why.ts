@@ -12,6 +12,7 @@ import { readRecording } from '../records/file.ts';
 import { recordedKey } from '../records/keys.ts';
 import { readRecords } from '../records/live.ts';
 import { paintFor } from '../show/paint.ts';
+import { printLines } from '../show/screen.ts';
 import { historyOf } from '../story/history.ts';
 import { pluralOf, shownName } from '../story/objects.ts';
 import { answerLines } from '../story/tree.ts';
@@ -77,9 +78,9 @@ async function why(
   const answer = toldOnce(
     isCondition ? whyCondition(history, name) : whyObject(history, shownName(resource ?? '', name)),
   );
-  if (options.json) return console.log(JSON.stringify({ cluster: formatKey(of), ...answer }, undefined, 2));
+  if (options.json) return printLines(JSON.stringify({ cluster: formatKey(of), ...answer }, undefined, 2));
   const lines = answerLines(answer, paintFor(process.stdout));
-  console.log(
+  printLines(
     lines.length > 0 ? lines.join('\n') : `Nothing that is kept tells of ${thing} of ${formatKey(of)}.`,
   );
 }

@@ -1,6 +1,6 @@
 import { approvalAnnotations } from '../../../libs/engine/approval.ts';
 import { sortedJson } from '../../../libs/engine/digest.ts';
-import { isError } from '../../../libs/errors/catalogue.ts';
+import { isError, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import type { Kube } from '../../../libs/kube/kube.ts';
 import { isFields, mergePatch } from '../../../libs/kube/merge-patch.ts';
@@ -36,9 +36,20 @@ export async function tryEdit(
       : await dryKube.create(type, wanted);
     return { resource, isTried: true };
   } catch (error) {
-    if (!isError(error, 'KUBE_FORBIDDEN')) throw error;
+    if (!isError(error, 'KUBE_FORBIDDEN')) throw explained(error, manifest);
     return { resource: present ? (mergePatch(present, patch) as KubeObject) : wanted, isTried: false };
   }
+}
+
+/** The API server quotes a regular expression where our schema says what to type. */
+function explained(error: unknown, { engine, object }: Manifest): unknown {
+  const issues =
+    isError(error, 'KUBE_INVALID') && engine.resource.spec.safeParse(object['spec']).error?.issues;
+  if (!issues || !/should match|must be of type/.test(error.message)) return error;
+  return new QuorateError(
+    'KUBE_INVALID',
+    issues.map(({ path, message }) => `${['spec', ...path].join('.')}: ${message}`).join('; '),
+  );
 }
 
 /**
@@ -67,6 +78,17 @@ const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 /** What the API sets by itself; a file that was read from it has that, too, as it was then. */
 const setByApi = new Set(['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields']);
 
+const notPatched = new Set([
+  'name',
+  'namespace',
+  'generateName',
+  'selfLink',
+  'finalizers',
+  'ownerReferences',
+  'deletionTimestamp',
+  'deletionGracePeriodSeconds',
+]);
+
 const setByUsers: string[] = [approvalAnnotations.approval, approvalAnnotations.approvedPlan];
 
 /** Without the notes of Quorate, which may be old in such a file: e.g. of which members' numbers are spent. */
@@ -92,10 +114,14 @@ function noted({ key: { namespace, name }, object }: Manifest): KubeObject {
  * not any more is removed. Pure.
  */
 export function applyPatch(object: KubeObject, present: KubeObject | undefined): Patch {
-  const meaning = (of: Partial<KubeObject>): Fields => ({
-    metadata: { labels: of.metadata?.labels ?? {}, annotations: ownOf(of) },
-    spec: of['spec'] ?? {},
-  });
+  // With all that is misspelt, so that the API can refuse it.
+  const meaning = ({ apiVersion, kind, status, metadata, ...rest }: Partial<KubeObject>): Fields => {
+    const others = Object.entries(metadata ?? {}).filter(
+      ([field]) => !setByApi.has(field) && !notPatched.has(field),
+    );
+    const own = { labels: metadata?.labels ?? {}, annotations: ownOf(metadata ? { metadata } : {}) };
+    return { ...rest, metadata: { ...Object.fromEntries(others), ...own }, spec: rest['spec'] ?? {} };
+  };
   const before = JSON.parse(present?.metadata.annotations?.[lastApplied] ?? '{}') as Partial<KubeObject>;
   const wanted = meaning(object);
   return mergePatch(removals(meaning(before), wanted), wanted, true) as Patch;

@@ -1,8 +1,10 @@
+import { setImmediate } from 'node:timers/promises';
 import { currentObject } from '../../../libs/compat/objects.ts';
 import { approveCommand, planHash, requiresApproval } from '../../../libs/engine/approval.ts';
 import type { StandingBlock } from '../../../libs/engine/blocked.ts';
 import type { Condition, Engine, Margin, Plan } from '../../../libs/engine/contract.ts';
 import { decide } from '../../../libs/engine/decide.ts';
+import { whyUnfit } from '../../../libs/engine/fit.ts';
 import { type Forecast, forecast } from '../../../libs/engine/forecast.ts';
 import { observeAhead } from '../../../libs/engine/observe-ahead.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
@@ -44,12 +46,21 @@ export interface Looking {
 /** Looks at the cluster, and simulates from there on with the edited spec. Changes nothing. */
 export async function foreseeEdit(looking: Looking, manifest: Manifest): Promise<Foreseen> {
   const { engine, key } = manifest;
+  const unfit = whyUnfit(manifest.object['spec']);
+  if (unfit) throw new QuorateError('SPEC_UNFIT', unfit);
   const type = resourceTypeOf(engine.resource);
   const present = await looking.kube.get(type, key.namespace, key.name, looking.signal);
   const { resource, isTried } = await tryEdit(looking.dryKube, manifest, present);
   const changes = differences(specOf(engine, present), specOf(engine, resource), ['spec']);
   const edit = !present ? 'create' : changes.length > 0 ? 'change' : 'nothing';
-  const notes = isTried ? [] : ['the API was not asked whether it takes the edit: there is no right to try'];
+  const empty = Object.entries(manifest.object['spec'] ?? {}).filter(([, value]) => value === null);
+  const notes = [
+    ...(isTried ? [] : ['the API was not asked whether it takes the edit: there is no right to try']),
+    ...empty.map(
+      ([field]) =>
+        `spec.${field} has no value, so it is left out. To turn it on with its defaults, write "${field}: {}"`,
+    ),
+  ];
   return foresee(looking, { engine, key, present, resource, edit, changes, notes });
 }
 
@@ -102,7 +113,7 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
   const found =
     plan.reason === 'InvalidSpec' || plan.reason === presetReasons.refused
       ? asItIs(plan, engine.margin?.(facts))
-      : await forecast(engine, { spec, resource, facts, objects, nowMs });
+      : await forecast(engine, { spec, resource, facts, objects, nowMs }, withinLimit(signal));
   if (!found) throw new QuorateError('PLAN_UNFORESEEN', plan.message);
   const { blocked, ...rest } = found;
   const since = sinceWhen(present, found.reason);
@@ -116,6 +127,22 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
     forecast: rest,
     blocked: blocked && { ...blocked, since },
     ...approval,
+  };
+}
+
+/** So much CPU time a forecast may take, in seconds. That is enough for some hundred members. */
+const mostSeconds = 10;
+
+/** Lets others run between two moments of a simulation, and ends one that takes too long. */
+function withinLimit(signal: AbortSignal): () => Promise<void> {
+  const before = process.threadCpuUsage();
+  return async () => {
+    await setImmediate(undefined, { signal });
+    if (process.threadCpuUsage(before).user > mostSeconds * 1e6)
+      throw new QuorateError(
+        'PLAN_UNFORESEEN',
+        `it takes more than ${mostSeconds} s to simulate; kubectl apply needs no plan`,
+      );
   };
 }
 

@@ -1,10 +1,10 @@
-import { readFile } from 'node:fs/promises';
-import { text } from 'node:stream/consumers';
+import { createReadStream } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
 import type { Engine } from '../../../libs/engine/contract.ts';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { ClusterKey } from '../../../libs/kube/key.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { jsonOf, kubectlYaml } from '../../../libs/kube/yaml.ts';
 
 /** A custom resource as a person has written it, and whose it is. */
 export interface Manifest {
@@ -32,21 +32,43 @@ export function parseManifests(
   namespace: string,
   engines: readonly Engine[],
 ): { manifests: Manifest[]; others: string[] } {
-  const documents = parseAllDocuments(written);
-  const [problem] = documents.flatMap((document) => document.errors);
-  if (problem) throw new QuorateError('MANIFEST_INVALID', `${file}: ${problem.message}`);
-  const objects = documents.map((document) => document.toJS() as unknown).flatMap(itemsOf);
+  const objects = documentsIn(written, file).flatMap(itemsOf);
   const manifests = objects.flatMap((object) => manifestOf(object, namespace, engines));
   const known = new Set<unknown>(manifests.map(({ object }) => object));
   const others = objects.filter((object) => object && !known.has(object)).map(nameOf);
   if (manifests.length > 0) return { manifests, others };
   const kinds = engines.map(({ resource }) => `${resource.kind} of ${resource.group}/${resource.version}`);
-  throw new QuorateError('MANIFEST_INVALID', `${file}: it holds no ${kinds.join(' and no ')} with a name`);
+  const found = others.length > 0 ? `${file} has ${others.slice(0, 10).join(', ')}` : file;
+  throw new QuorateError('MANIFEST_INVALID', `${found}: it holds no ${kinds.join(' and no ')} with a name`);
+}
+
+/** Larger files take minutes to parse. The API server takes no object of more than 3 MiB. */
+const mostBytes = 8 << 20;
+
+function documentsIn(written: string, file: string): unknown[] {
+  try {
+    return parseAllDocuments(written, kubectlYaml).map((document) => {
+      if (document.errors[0]) throw document.errors[0];
+      return jsonOf(document);
+    });
+  } catch (error) {
+    throw new QuorateError('MANIFEST_INVALID', `${file}: ${messageOf(error)}`);
+  }
 }
 
 async function readText(file: string): Promise<string> {
   try {
-    return await (file === '-' ? text(process.stdin) : readFile(file, 'utf8'));
+    const blocks: Buffer[] = [];
+    let size = 0;
+    for await (const block of file === '-' ? process.stdin : createReadStream(file)) {
+      size += block.length;
+      if (size > mostBytes) throw new Error(`${file}: it is larger than ${mostBytes >> 20} MiB`);
+      blocks.push(block);
+    }
+    const bytes = Buffer.concat(blocks);
+    // PowerShell writes UTF-16.
+    const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)] ?? 'utf-8';
+    return new TextDecoder(encoding).decode(bytes);
   } catch (error) {
     throw new QuorateError('MANIFEST_INVALID', messageOf(error));
   }

@@ -11,6 +11,17 @@ const eraseBelow = '\x1b[0J';
 const wrapOff = '\x1b[?7l';
 const wrapOn = '\x1b[?7h';
 
+/** Texts from specs, logs and Events must not steer the terminal. Only `colours` pass: those that we paint with. */
+export const printable = (text: string, colours = false): string =>
+  text.replace(/\p{Cc}(\[(?:[12]|22|3[12369])m)?/gu, (found, colour?: string) =>
+    /^[\n\t]/.test(found) || (colours && colour && found.startsWith('\x1b'))
+      ? found
+      : `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}${colour ?? ''}`,
+  );
+
+/** As `console.log`, for a text that may quote others. */
+export const printLines = (text: string): void => console.log(printable(text, process.stdout.isTTY));
+
 export function openScreen(stream: NodeJS.WriteStream): Screen {
   let shown: readonly string[] = [];
   // A reader that went away (`| head`) must not end what runs: the words are lost, the work goes on.
@@ -18,11 +29,11 @@ export function openScreen(stream: NodeJS.WriteStream): Screen {
 
   const up = () => (shown.length > 0 ? `\x1b[${shown.length}A\r${eraseBelow}` : '');
   const draw = (lines: readonly string[]) =>
-    lines.length > 0 ? `${wrapOff}${lines.join('\n')}\n${wrapOn}` : '';
+    lines.length > 0 ? `${wrapOff}${printable(lines.join('\n'), true)}\n${wrapOn}` : '';
   return {
     isTerminal: stream.isTTY === true,
     line(text) {
-      stream.write(`${up()}${text}\n${draw(shown)}`);
+      stream.write(`${up()}${printable(text, stream.isTTY)}\n${draw(shown)}`);
     },
     region(lines) {
       if (!stream.isTTY) return;

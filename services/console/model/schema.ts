@@ -2,6 +2,7 @@ import { isMap, isNode, isScalar, isSeq, type Node, parseDocument } from 'yaml';
 import type { z } from 'zod';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import type { Schema } from '../../../libs/kube/schema.ts';
+import { jsonOf, kubectlYaml } from '../../../libs/kube/yaml.ts';
 
 /** What the schema of a kind says about a text that is being written. Pure. */
 
@@ -25,13 +26,13 @@ const rootOf = ({ schema }: Kind): Schema => ({
 
 /** What a worker would refuse, in its words, and the fields that the API would drop without one. */
 export function problemsIn(text: string, kind: Kind): Problem[] {
-  const document = parseDocument(text, { prettyErrors: false });
+  const document = parseDocument(text, { ...kubectlYaml, prettyErrors: false });
   if (document.errors.length > 0)
     return document.errors.map(({ pos: [from, to], message }) => ({ from, to, message }));
   if (!isMap(document.contents)) return [{ from: 0, to: text.length, message: 'This is no resource.' }];
   let written: { spec?: unknown };
   try {
-    written = document.toJS();
+    written = jsonOf(document) as typeof written;
   } catch (error) {
     // An alias that leads nowhere is found only now.
     return [{ from: 0, to: text.length, message: messageOf(error) }];
@@ -58,7 +59,7 @@ function unknownIn(node: unknown, schema: Schema, path: string[]): Problem[] {
   if (isSeq(node) && items) return node.items.flatMap((item) => unknownIn(item, items, path));
   if (!isMap(node) || !properties || schema['x-kubernetes-preserve-unknown-fields']) return [];
   return node.items.flatMap(({ key, value }) => {
-    if (!isScalar(key)) return [];
+    if (!isScalar(key) || key.source === '<<') return [];
     const name = String(key.value);
     const known = Object.hasOwn(properties, name) ? properties[name] : undefined;
     if (known) return unknownIn(value, known, [...path, name]);

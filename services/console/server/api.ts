@@ -160,7 +160,10 @@ async function editing<Result>(
   const { user, key, engine } = await allowed(sources, asked, what);
   const reach = sources.reach(asked.kube, user);
   if (!reach) throw new QuorateError('KUBE_REFUSED', `there is no kube ${asked.kube}`);
-  const [kube, dryKube] = [connectKube({ ...reach, fieldManager }), connectKube({ ...reach, dryRun: true })];
+  const [kube, dryKube] = [
+    connectKube({ ...reach, fieldManager, isStrict: true }),
+    connectKube({ ...reach, dryRun: true, isStrict: true }),
+  ];
   const { signal } = asked;
   const there = sources.foreseeThere?.(asked.kube);
   const foresee = (manifest: Manifest) =>

@@ -39,7 +39,7 @@ export async function resourceText(editing: Editing): Promise<string> {
   } = present;
   const annotations = ownOf(present);
   const metadata = { name, namespace, labels, ...(Object.keys(annotations).length > 0 && { annotations }) };
-  return stringify({ apiVersion, kind, metadata, spec }, { lineWidth: 0 });
+  return stringify({ apiVersion, kind, metadata, spec }, { lineWidth: 0, version: '1.1' });
 }
 
 /** What the edit would do. Throws MANIFEST_INVALID, and what `quorate plan` does. */
