@@ -43,6 +43,10 @@ export const nats = group('NATS with JetStream: the message bus.', {
     /^((nats|tls):\/\/[^@,\s]+(,(nats|tls):\/\/[^@,\s]+)*)?$/,
     'URLs of an existing NATS, separated by commas, without credentials: `nats://…`, or `tls://…` for TLS. Empty: one is installed for Quorate, a single server.',
   ),
+  streamPrefix: url(
+    /^[\w-]*$/,
+    'Goes before the names of the streams EVENTS, DECISIONS and DEAD, where an existing NATS has streams of these names, e.g. `QUORATE_`.',
+  ),
   auth: group('Credentials for an existing NATS.', {
     existingSecret: text('Name of the Secret that holds them; empty: none are needed.'),
     userKey: text('Key in the Secret of the user name.'),

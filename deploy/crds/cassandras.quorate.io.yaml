@@ -47,7 +47,6 @@ spec:
                   default: docker.io/library/cassandra
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many members there are. One joins or leaves at a time, and gets or gives its share of the
@@ -368,7 +367,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.

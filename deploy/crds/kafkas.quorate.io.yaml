@@ -52,7 +52,6 @@ spec:
                   default: docker.io/apache/kafka
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many brokers there are. Without spec.controllers each is a controller, too, and up to five of
@@ -532,7 +531,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.

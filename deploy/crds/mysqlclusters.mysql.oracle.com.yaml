@@ -55,7 +55,6 @@ spec:
                   default: docker.io/library/mysql
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 imagePullSecret:
                   description: Secrets with which the image is pulled.
                   type: array
@@ -431,7 +430,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.

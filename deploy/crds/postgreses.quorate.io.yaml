@@ -47,7 +47,6 @@ spec:
                   default: docker.io/library/postgres
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many servers there are. One takes writes, and each write is confirmed when half of the others
@@ -367,7 +366,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.

@@ -47,7 +47,6 @@ spec:
                   default: docker.io/library/redis
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 shards:
                   default: 3
                   description: Over how many primaries the keys are spread. With 1, there is no Redis Cluster, and any client
@@ -333,7 +332,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.

@@ -151,6 +151,11 @@ spec:
               app.kubernetes.io/part-of: quorate-services
       ports:
         - port: 4222
+
+
+
+
+
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: v1
@@ -217,6 +222,7 @@ spec:
   resources:
     requests:
       storage: 4Gi
+
 ---
 # Source: quorate/templates/crds/apps.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -775,6 +781,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/backups.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1060,6 +1067,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/cassandras.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1113,7 +1121,6 @@ spec:
                   default: docker.io/library/cassandra
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many members there are. One joins or leaves at a time, and gets or gives its share of the
@@ -1434,7 +1441,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -1654,6 +1661,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/etcdbackups.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1903,6 +1911,7 @@ spec:
           type: date
           jsonPath: .status.lastSuccessDate
           description: When the last one was complete.
+
 ---
 # Source: quorate/templates/crds/etcdclusters.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1958,7 +1967,6 @@ spec:
                   default: quay.io/coreos/etcd
                   description: The image of the members without its tag; the tag is "v" and the version.
                   type: string
-                  minLength: 1
                 version:
                   default: 3.6.14
                   description: The version of etcd, e.g. "3.6.14".
@@ -1973,7 +1981,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -2520,6 +2528,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/etcdrestores.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2733,6 +2742,7 @@ spec:
           type: boolean
           jsonPath: .status.succeeded
           description: Whether the cluster serves the data of the snapshot.
+
 ---
 # Source: quorate/templates/crds/kafkas.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2791,7 +2801,6 @@ spec:
                   default: docker.io/apache/kafka
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many brokers there are. Without spec.controllers each is a controller, too, and up to five of
@@ -3271,7 +3280,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -3491,6 +3500,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/mongodbs.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3549,7 +3559,6 @@ spec:
                   default: docker.io/library/mongo
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many members there are. Three can lose one of them, five can lose two. Seven of them vote.
@@ -3864,7 +3873,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -4084,6 +4093,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/mysqlbackups.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4300,6 +4310,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/mysqlbackupschedules.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4512,6 +4523,7 @@ spec:
           type: date
           jsonPath: .status.lastBackup
           description: When the last one was due.
+
 ---
 # Source: quorate/templates/crds/mysqlclusters.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4573,7 +4585,6 @@ spec:
                   default: docker.io/library/mysql
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 imagePullSecret:
                   description: Secrets with which the image is pulled.
                   type: array
@@ -4949,7 +4960,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -5170,6 +5181,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/mysqlrestores.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5328,6 +5340,7 @@ spec:
           type: date
           jsonPath: .status.timeCompleted
           description: When the cluster had all of it.
+
 ---
 # Source: quorate/templates/crds/nats.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5381,7 +5394,6 @@ spec:
                   default: docker.io/library/nats
                   description: "The image without its tag. The tag is <version>-alpine: the start script needs a shell."
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many servers there are. Three can lose one of them, five can lose two.
@@ -5617,7 +5629,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -5837,6 +5849,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/postgreses.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5890,7 +5903,6 @@ spec:
                   default: docker.io/library/postgres
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many servers there are. One takes writes, and each write is confirmed when half of the others
@@ -6210,7 +6222,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -6430,6 +6442,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/presets.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6593,6 +6606,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/redises.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6646,7 +6660,6 @@ spec:
                   default: docker.io/library/redis
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 shards:
                   default: 3
                   description: Over how many primaries the keys are spread. With 1, there is no Redis Cluster, and any client
@@ -6932,7 +6945,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -7149,6 +7162,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/restores.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7454,6 +7468,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/upgrades.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7648,6 +7663,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/crds/zookeepers.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7701,7 +7717,6 @@ spec:
                   default: docker.io/library/zookeeper
                   description: The image without its tag.
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many servers there are. Three can lose one of them, five can lose two.
@@ -7970,7 +7985,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.
@@ -8190,6 +8205,7 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
+
 ---
 # Source: quorate/templates/observer.yaml
 ---
@@ -8339,6 +8355,10 @@ rules:
   - apiGroups: [cert-manager.io]
     resources: [certificaterequests]
     verbs: [get]
+  # To say why a pod does not start, or a volume does not grow.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [list]
   # To note what members use.
   - apiGroups: [metrics.k8s.io]
     resources: [pods]
@@ -8373,6 +8393,7 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
+
 ---
 # Source: quorate/templates/watcher.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -8395,6 +8416,7 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
+
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -8417,6 +8439,7 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
+
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -8770,6 +8793,9 @@ spec:
           emptyDir: {}
         - name: redis-no-token
           emptyDir: {}
+
+
+
 ---
 # Source: quorate/templates/operator.yaml
 # Not a Deployment, which may begin a pod before the last has ended: two servers must never write to one claim.
@@ -9073,6 +9099,7 @@ spec:
           emptyDir: {}
         - name: redis-no-token
           emptyDir: {}
+
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: coordination.k8s.io/v1

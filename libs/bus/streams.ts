@@ -8,6 +8,7 @@ import {
   type StreamInfo,
 } from '@nats-io/jetstream';
 import { nanos } from '@nats-io/transport-node';
+import { QuorateError } from '../errors/catalogue.ts';
 import { wait } from '../service/backoff.ts';
 import { allSubjects } from './subjects.ts';
 
@@ -38,12 +39,14 @@ export const defaultLimits: Record<StreamName, StreamLimits> = {
 /** Within this time, a second message of the same id is recognised. */
 const duplicateWindowMs = 5 * 60_000;
 
+const prefix = process.env['NATS_STREAM_PREFIX'] ?? '';
+
 /** The stream's name on the server. */
-export const nameOf = {
-  events: 'EVENTS',
-  decisions: 'DECISIONS',
-  dead: 'DEAD',
-} as const satisfies Record<StreamName, string>;
+export const nameOf: Record<StreamName, string> = {
+  events: `${prefix}EVENTS`,
+  decisions: `${prefix}DECISIONS`,
+  dead: `${prefix}DEAD`,
+};
 
 /** What to do about the streams: keep them to these limits, or leave them as they are, for who only reads. */
 export type StreamCare = Record<StreamName, StreamLimits> | 'as they are';
@@ -64,11 +67,13 @@ export async function ensureStreams(
   { isClustered, settleMs = 0 }: { isClustered: boolean; settleMs?: number },
 ): Promise<string> {
   const streams = Object.keys(nameOf) as StreamName[];
+  // Before any is made: its subjects would be taken when Quorate comes back with other names.
+  const found = await Promise.all(streams.map((stream) => streamInfo(manager, nameOf[stream])));
   const infos = await Promise.all(
-    streams.map((stream) =>
+    streams.map((stream, index) =>
       care === 'as they are'
-        ? streamInfo(manager, nameOf[stream])
-        : ensureStream(manager, stream, care[stream], isClustered, settleMs),
+        ? found[index]
+        : ensureStream(manager, stream, found[index], care[stream], isClustered, settleMs),
     ),
   );
   return infos.map((info) => info?.created ?? 'missing').join(' ');
@@ -77,6 +82,7 @@ export async function ensureStreams(
 async function ensureStream(
   manager: JetStreamManager,
   stream: StreamName,
+  present: StreamInfo | undefined,
   limits: StreamLimits,
   isClustered: boolean,
   settleMs: number,
@@ -92,7 +98,6 @@ async function ensureStream(
     duplicate_window: nanos(Math.min(duplicateWindowMs, limits.maxAgeMs)),
   };
   type Copied = { num_replicas?: number };
-  const present = await streamInfo(manager, wanted.name);
   if (present === undefined) {
     await wait(settleMs);
     // To add a stream that somebody else has just added with the same configuration is no error.
@@ -125,9 +130,16 @@ async function withCopies(
   }
 }
 
+/** Throws BUS_STREAM_TAKEN for a stream that has none of our subjects. */
 async function streamInfo(manager: JetStreamManager, name: string): Promise<StreamInfo | undefined> {
   try {
-    return await manager.streams.info(name);
+    const info = await manager.streams.info(name);
+    if (!info.config.subjects?.some((subject) => subject.startsWith('quorate.')))
+      throw new QuorateError(
+        'BUS_STREAM_TAKEN',
+        `${name}; choose other names with NATS_STREAM_PREFIX, or the chart's nats.streamPrefix`,
+      );
+    return info;
   } catch (error) {
     if (error instanceof JetStreamApiError && error.code === JetStreamApiCodes.StreamNotFound)
       return undefined;

@@ -1,4 +1,4 @@
-import { describeError, messageOf, QuorateError } from '../errors/catalogue.ts';
+import { catalogue, describeError, messageOf, QuorateError } from '../errors/catalogue.ts';
 import type { ActContext, Engine, Step } from './contract.ts';
 import type { Decision, StepRecord } from './decision.ts';
 import { withoutSecrets } from './quoted-secrets.ts';
@@ -55,5 +55,6 @@ export function describeFailure(error: unknown, signal: AbortSignal): NonNullabl
   } catch (lost) {
     return describeError(lost);
   }
-  return describeError(error);
+  const isOfEngine = error instanceof QuorateError && !(error.code in catalogue);
+  return { ...describeError(error), ...(isOfEngine && { help: error.help }) };
 }

@@ -16,6 +16,10 @@ export interface Copying {
   isEachAlone?: true;
   /** What in a spec makes the smallest cluster that can have all of a copy: mostly one of one member. */
   smallest: object;
+  /** A restore makes the data of the backup's files, so the volume needs room for both. */
+  isUnpacked?: true;
+  /** What a restore into a cluster of this spec cannot keep. */
+  warning?(spec: object): string | undefined;
   /**
    * Opens a copy of all that clients were promised when it began. `hosts` are members that serve: the engine takes one
    * that others can spare. Rejects where none answers.

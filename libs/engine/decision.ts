@@ -182,6 +182,7 @@ export const decisionSchema = z
         retryable: z
           .boolean()
           .describe('Whether the same may succeed later without anybody changing anything.'),
+        help: z.string().optional().describe('What to do about it, where the error is that of a database.'),
       })
       .optional()
       .describe('Why the pass ended early: what could not be read or planned, or which step failed.'),

@@ -64,3 +64,20 @@ test('of a log that was cut, the first line may begin within a secret and goes',
   assert.equal(lastWords(words), words);
   assert.equal(lastWords(words.padEnd(2048))?.trimEnd(), 'the end');
 });
+
+test("the values of Quorate's own variables are no secrets", () => {
+  const env = [
+    { name: 'PGHOST', value: '/data' },
+    { name: 'PGUSER', value: 'postgres' },
+    { name: 'TOKEN', value: canary },
+  ];
+  const annotations = { 'quorate.io/made-with': JSON.stringify({ parts: {}, ownVariables: 2 }) };
+  const { status } = withCleanLastWords({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'db-1', labels: { [labels.engine]: 'db' }, annotations },
+    spec: { containers: [{ name: 'db', env }] },
+    status: { terminated: { message: `"/data/postgresql.conf" has ${canary}` } },
+  });
+  assert.deepEqual(status, { terminated: { message: '"/data/postgresql.conf" has (secret)' } });
+});

@@ -42,6 +42,16 @@ interface Variable {
   valueFrom?: { secretKeyRef?: object };
 }
 
+/** The values of the variables that Quorate itself gives a member, such as its data folder. They come before the user's. */
+function ownValues({ metadata, spec }: KubeObject): string[] {
+  const { containers = [] } = (spec ?? {}) as { containers?: { name: string; env?: Variable[] }[] };
+  const { env = [] } = containers.find(({ name }) => name === metadata.labels?.[labels.engine]) ?? {};
+  const [, count = 0] =
+    /"ownVariables":(\d+)/.exec(metadata.annotations?.['quorate.io/made-with'] ?? '') ?? [];
+  const others = secretsIn({ env: env.slice(Number(count)) });
+  return secretsIn({ env: env.slice(0, Number(count)) }).filter((value) => !others.includes(value));
+}
+
 /** A pod whose containers' last words hold no secret of their environment. Pure. */
 export function withCleanLastWords(pod: KubeObject): KubeObject {
   const { spec, status, metadata } = pod as KubeObject & { spec?: { containers?: { env?: Variable[] }[] } };
@@ -57,7 +67,7 @@ export function withCleanLastWords(pod: KubeObject): KubeObject {
   const clean = (words: string) => {
     // A first line that is cut may begin within a secret.
     const lines = words.split('\n').slice(Buffer.byteLength(words) < longestLog ? 0 : 1);
-    return withoutSecrets(lines.map(withoutUnknown).join('\n'), spec, publicNames);
+    return withoutSecrets(lines.map(withoutUnknown).join('\n'), spec, [...publicNames, ...ownValues(pod)]);
   };
   const cleaned = JSON.stringify(status, (field, value) =>
     field === 'terminated' && typeof value?.message === 'string'

@@ -5,6 +5,8 @@ import { type Decision, failsLastingly } from './decision.ts';
 /** What stands in a cluster's way, under a word for it; or that nothing does. */
 export type Standing = { reason: string; blocked: Blocked } | 'free';
 
+type Failure = NonNullable<Decision['error']>;
+
 /** The reason of what fails, and is tried again and again. */
 export const failing = 'Failing';
 
@@ -22,7 +24,7 @@ export function standingOf(decision: Decision): Standing | undefined {
   if (approval?.blocked) return { reason: approvalRequired, blocked: approval.blocked };
   if (error && failsLastingly(decision)) {
     const rule = 'what fails is tried again until it succeeds, at least twice a minute';
-    return { reason: failing, blocked: { rule, evidence: error.message, action: actionFor(error.code) } };
+    return { reason: failing, blocked: { rule, evidence: error.message, action: actionFor(error) } };
   }
   return error || !plan?.status ? undefined : 'free';
 }
@@ -52,18 +54,20 @@ const refusals: Partial<Record<ErrorCode, { reason: string; rule: string }>> = {
 };
 
 /** What an error says to people, where trying again alone does not help; what already runs goes on meanwhile. */
-function refusalOf({ code, message, retryable }: NonNullable<Decision['error']>): Standing | undefined {
+function refusalOf(error: Failure): Standing | undefined {
+  const { code, message, retryable } = error;
   const refusal = refusals[code as ErrorCode];
   if (refusal === undefined && retryable) return undefined;
   const { reason, rule } = refusal ?? {
     reason: 'Refused',
     rule: 'a step that was refused is not gone around',
   };
-  return { reason, blocked: { rule, evidence: message, action: actionFor(code) } };
+  return { reason, blocked: { rule, evidence: message, action: actionFor(error) } };
 }
 
-/** A record of another version may tell of an error that this one does not know, and databases have errors of their own. */
-function actionFor(code: string): string {
-  const help = (catalogue[code as ErrorCode] as { help: string } | undefined)?.help ?? 'Read the evidence.';
+/** A record of another version may tell of an error that this one does not know. */
+function actionFor({ code, help: own }: Failure): string {
+  const help =
+    own ?? (catalogue[code as ErrorCode] as { help: string } | undefined)?.help ?? 'Read the evidence.';
   return `${help.charAt(0).toLowerCase()}${help.slice(1)}`.replace(/\.$/, '');
 }

@@ -136,7 +136,7 @@ export const catalogue = {
   NAME_TAKEN: entry(
     false,
     'an object of the name that is needed belongs to somebody else',
-    'Delete or rename the named object, or create the cluster under another name.',
+    'Create the cluster under another name; the named object is left as it is.',
   ),
   // The message bus
   BUS_UNREACHABLE: entry(
@@ -144,6 +144,7 @@ export const catalogue = {
     'NATS did not confirm the request',
     'Check that nats-server at NATS_URL runs with JetStream enabled; Quorate keeps trying.',
   ),
+  BUS_STREAM_TAKEN: entry(false, 'somebody else has a NATS stream of that name', 'Set NATS_STREAM_PREFIX.'),
   BUS_TOO_LARGE: entry(
     false,
     'a message is larger than NATS takes',

@@ -69,6 +69,8 @@ export interface ConnectOptions {
   dryRun?: true;
   /** Who is noted at the fields that are written. */
   fieldManager?: string;
+  /** The API refuses unknown fields, as it does for kubectl, and does not drop them. */
+  isStrict?: true;
 }
 
 const ourName = 'quorate';
@@ -99,7 +101,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
   const turn = rateLimit && createRateLimit(rateLimit);
   const requests = openRequests(access, { userAgent: ourName, timeoutMs, turn });
   const trying = options.dryRun ? { dryRun: 'All' } : {};
-  const writing = { fieldManager, ...trying };
+  const writing = { fieldManager, ...trying, ...(options.isStrict && { fieldValidation: 'Strict' }) };
   const served = createServedVersions(requests);
 
   /** Asks in the version that the API serves. */
@@ -127,10 +129,13 @@ export function connectKube(options: ConnectOptions): WatchableKube {
   async function listOne(
     type: ResourceType,
     namespace: string | undefined,
-    { labels, signal }: NonNullable<Parameters<Kube['list']>[1]>,
+    { labels, fields, signal }: NonNullable<Parameters<Kube['list']>[1]>,
   ): Promise<Listed> {
     const items: KubeObject[] = [];
-    const selector = labels === undefined ? {} : { labelSelector: selectorOf(labels) };
+    const selector = {
+      ...(labels && { labelSelector: selectorOf(labels) }),
+      ...(fields && { fieldSelector: selectorOf(fields) }),
+    };
     let next: string | undefined;
     for (;;) {
       const query = { ...selector, limit: pageSize, ...(next ? { continue: next } : {}) };

@@ -35,7 +35,8 @@ export interface Kube {
   ): Promise<KubeObject | undefined>;
   list(
     type: ResourceType,
-    options?: { namespace?: string; labels?: Labels; signal?: AbortSignal },
+    /** `fields`: a field selector, by the path of each field. */
+    options?: { namespace?: string; labels?: Labels; fields?: Record<string, string>; signal?: AbortSignal },
   ): Promise<Listed>;
   create(type: ResourceType, object: KubeObject, signal?: AbortSignal): Promise<KubeObject>;
   /** Server-side apply with field manager `quorate`, forced. */

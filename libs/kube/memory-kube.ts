@@ -94,7 +94,14 @@ export function createMemoryKube({
       const items = within(type, options.namespace).filter(({ metadata: { labels = {} } }) =>
         wanted.every(([label, value]) => (value === true ? label in labels : labels[label] === value)),
       );
-      return { items: structuredClone(items), resourceVersion: String(version) };
+      const fields = Object.entries(options.fields ?? {});
+      const chosen = items.filter((item) =>
+        fields.every(
+          ([path, value]) =>
+            path.split('.').reduce((part: unknown, field) => Object(part)[field], item) === value,
+        ),
+      );
+      return { items: structuredClone(chosen), resourceVersion: String(version) };
     },
     async create(type, object, signal) {
       signal?.throwIfAborted();

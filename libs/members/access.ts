@@ -1,6 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
 import type { ObserveContext } from '../engine/contract.ts';
+import { formatKey } from '../kube/key.ts';
 import { resourceTypes } from '../kube/object.ts';
 import type { Cause } from './causes.ts';
 import { entriesOf } from './password.ts';
@@ -85,16 +86,34 @@ export const noAccess: AccessFact = { users: {}, databases: {} };
 export const passwordVersion = (password: string, secret: string): string =>
   createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
 
+/** So many Secrets are read in one reconcile. With more users, reconciles take turns. */
+const mostRead = 50;
+
+/** By cluster, whose turn it is. Any turn is right, so it may be lost. */
+const turns = new Map<string, number>();
+
+/** Of those whose turn it is. */
 export async function readUsers(
   { key, kube, signal }: ObserveContext,
   asked: User[],
   secret: string,
 ): Promise<UsersFact> {
-  const found = asked.map(async ({ name, secret: from }) => {
-    const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, from, signal));
+  let names = [...new Set(asked.map(({ secret: name }) => name))];
+  if (names.length > mostRead) {
+    const turn = ((turns.get(formatKey(key)) ?? -1) + 1) % Math.ceil(names.length / mostRead);
+    turns.set(formatKey(key), turn);
+    names = names.slice(turn * mostRead, (turn + 1) * mostRead);
+  }
+  const read = names.map(async (name) => {
+    const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, name, signal));
     return [name, password === undefined ? null : passwordVersion(password, secret)] as const;
   });
-  return Object.fromEntries(await Promise.all(found));
+  const versions = new Map(await Promise.all(read));
+  return Object.fromEntries(
+    asked.flatMap(({ name, secret: from }) =>
+      versions.has(from) ? [[name, versions.get(from) ?? null]] : [],
+    ),
+  );
 }
 
 /** What is to be told to a database, in this order. */

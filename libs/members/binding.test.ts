@@ -94,6 +94,9 @@ test("that of an earlier cluster of this name is taken over, and somebody else's
   assert.equal((await readBinding(ofPrimary, contextOf(kube)))?.state, 'current');
 
   put({ labels });
+  assert.equal((await readBinding(ofPrimary, contextOf(kube)))?.state, 'outdated', 'as Velero restores it');
+
+  put({});
   assert.equal((await readBinding(ofPrimary, contextOf(kube)))?.state, 'foreign');
   assert.equal((await apply(kube, null)).outcome, 'nothing');
   assert.equal(entriesOf(await secretOf(kube))['host'], 'old');

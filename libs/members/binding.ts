@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ObserveContext } from '../engine/contract.ts';
-import { resourceTypes } from '../kube/object.ts';
+import type { ClusterKey } from '../kube/key.ts';
+import { type KubeObject, resourceTypes } from '../kube/object.ts';
 import { ownedFact } from './facts/objects.ts';
 import { type ClusterName, roleServiceName } from './names.ts';
-import { ownerOf } from './objects/owned.ts';
+import { isMadeFor, ownerOf } from './objects/owned.ts';
 import { dataOf, entriesOf } from './password.ts';
 import type { Rules, Template } from './rules.ts';
 
@@ -100,7 +101,7 @@ export async function readBinding(
   const wanted = dataOf(bindingEntries(addressFor(rules, key, template), given));
   const secret = await kube.get(resourceTypes.secret, key.namespace, bindingSecretName(key.name), signal);
   if (!secret) return { state: 'missing' };
-  if (ownerOf(rules, secret)?.name !== key.name) return { state: 'foreign' };
+  if (!isBindingOf(rules, key, secret)) return { state: 'foreign' };
   const { ownerUid, labelled } = ownedFact(rules, secret);
   const isCurrent = isDeepStrictEqual(secret['data'], wanted);
   const timeOf = (annotation: string) => Date.parse(secret.metadata.annotations?.[annotation] ?? '');
@@ -112,3 +113,7 @@ export async function readBinding(
     ...(Number.isFinite(portChangedAtMs) && { portChangedAtMs }),
   };
 }
+
+/** That of an earlier cluster of this name, or a restored one, becomes this one's. */
+export const isBindingOf = (rules: Rules, key: ClusterKey, secret: KubeObject): boolean =>
+  ownerOf(rules, secret)?.name === key.name || isMadeFor(secret, key, undefined);

@@ -1,8 +1,11 @@
 import type { Condition } from '../engine/contract.ts';
 import { accessCauses } from './access.ts';
+import { inNamespace } from './advice.ts';
 import { type Hindrance, isKept, type NodeFact, type PodFact } from './facts/facts.ts';
 import { hostOf, nodeOf } from './nodes/state.ts';
+import { refusalCauses } from './refusals.ts';
 import { certificateCauses } from './tls.ts';
+import { growthCauses, waitingCause } from './waiting.ts';
 import type { World } from './world.ts';
 
 /**
@@ -32,6 +35,8 @@ const precedence = [
   'ContainerFailing',
   'PodFailed',
   'ResizePending',
+  'VolumeNotGrown',
+  'PodNotStarting',
   'MemberNotReady',
 ];
 
@@ -39,34 +44,42 @@ const precedence = [
 const patienceMs = 5000;
 /** A container that has run for so long again has got over what ended it. */
 const settledMs = 20_000;
-/** A member that was ready is back by itself before so long, or somebody has to look. */
-const unreadyMs = 5 * 60_000;
 
 /**
  * The condition for all causes, and when to look again for one that is still given time. `own` are those that the
  * database tells of itself, the most telling first: they come before all others.
  */
 export function degraded(world: World, own: Cause[] = []): { condition: Condition; requeueAfterMs?: number } {
-  const found = [...own, ...causesOf(world), ...certificateCauses(world), ...accessCauses(world)];
+  const found = [
+    ...own,
+    ...refusalCauses(world),
+    ...causesOf(world),
+    ...certificateCauses(world),
+    ...accessCauses(world),
+  ];
   const lasting = found.filter(({ sinceMs }) => world.nowMs - sinceMs >= patienceMs);
   const early = found.filter((cause) => !lasting.includes(cause));
   const requeueAfterMs = Math.min(...early.map(({ sinceMs }) => sinceMs + patienceMs - world.nowMs));
   return {
-    condition: conditionOf(lasting),
+    condition: conditionOf(world, lasting),
     ...(early.length > 0 && { requeueAfterMs }),
   };
 }
 
-function conditionOf(causes: Cause[]): Condition {
+function conditionOf({ cluster, pods }: World, causes: Cause[]): Condition {
   const [first] = causes;
   if (!first) {
-    const message = 'nothing hinders the cluster';
+    const unready = pods.filter(({ ready }) => !ready).map(({ name }) => name);
+    const message =
+      unready.length > 0
+        ? `not ready, and no fault is known yet: ${unready.join(', ')}`
+        : 'nothing hinders the cluster';
     return { type: 'Degraded', status: 'False', reason: 'NoHindrance', message };
   }
   // One sentence for all that suffer from the same.
   const same = new Map<string, string[]>();
   for (const { object, problem, action } of causes) {
-    const said = `${problem}. What you can do: ${action}.`;
+    const said = `${problem}. What you can do: ${inNamespace(action, cluster.namespace)}.`;
     same.set(said, [...(same.get(said) ?? []), object]);
   }
   const message = [...same].map(([said, objects]) => `${objects.join(', ')}: ${said}`).join(' ');
@@ -80,9 +93,9 @@ function causesOf(world: World): Cause[] {
     ...claimTerminatingCause(world, pod),
     ...podCause(world, pod),
     ...roomCause(world, pod),
-    ...unreadyCause(world, pod),
+    ...(pod.deleting || badNode(world, pod) !== undefined ? [] : waitingCause(world, pod)),
   ]);
-  return ofPods.sort(
+  return [...ofPods, ...growthCauses(world)].sort(
     (a, b) => precedence.indexOf(a.reason) - precedence.indexOf(b.reason) || (a.object < b.object ? -1 : 1),
   );
 }
@@ -169,21 +182,6 @@ function roomCause(world: World, { name: object }: PodFact): Cause[] {
 const makeRoom = ({ template }: World): string =>
   `raise the size in ${template.paths.claim}, or make room on the node if its volumes share a disk; delete none of the member's files`;
 
-/** Its container runs on, and yet its member does not serve any more. */
-function unreadyCause(world: World, pod: PodFact): Cause[] {
-  const { name: object, unreadySinceMs, deleting } = pod;
-  if (unreadySinceMs === undefined || deleting || badNode(world, pod) !== undefined) return [];
-  return [
-    {
-      reason: 'MemberNotReady',
-      object,
-      problem: 'it runs, and has not been ready for five minutes or more',
-      action: 'see what it waits for with kubectl logs',
-      sinceMs: unreadySinceMs + unreadyMs,
-    },
-  ];
-}
-
 /** A pod that cannot be scheduled because of its claim. */
 function claimCause(
   world: World,
@@ -245,8 +243,8 @@ function actionFor({ template }: World, reason: Hindrance['reason']): string {
     Unschedulable:
       'make room on a node, or uncordon one, or correct spec.pod (nodeSelector, affinity, tolerations, resources)',
     ImagePull: `correct ${template.paths.image}, or spec.version, or let the node reach the registry`,
-    ContainerFailing: 'read its log with kubectl logs; --previous shows the run before',
-    PodFailed: 'see why with kubectl describe pod; if its claim is left, the member returns by itself',
+    ContainerFailing: 'read its log with kubectl logs POD; --previous shows the run before',
+    PodFailed: 'see why with kubectl describe pod POD; if its claim is left, the member returns by itself',
     ResizePending:
       'make room on the node, or correct spec.pod.resources, or delete the pod: it is made again where there is room',
   };

@@ -1,15 +1,17 @@
 import { z } from 'zod';
 
-/** Lengths of time as people write them in a spec: `90s`, `30m`, `12h`, `7d`, and 0. */
+/** Lengths of time as people write them in a spec: `90s`, `30m`, `12h`, `7d`, `2w`, and 0. */
 
-const unitsMs = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const unitsMs = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
 
-const written = /^(0|[1-9][0-9]{0,5}[smhd])$/;
+const written = /^(0|[1-9][0-9]{0,5}[smhdw])$/;
 
-export const duration = z.union([
-  z.number().int().min(0).max(0),
-  z.string().regex(written, 'a length of time, e.g. "12h" or "7d"'),
-]);
+const error = 'must be a length of time in s, m, h, d or w, e.g. 12h or 2w; or 0';
+
+export const duration = z.union(
+  [z.number().int().min(0, error).max(0, error), z.string().regex(written, error)],
+  { error },
+);
 
 /** In milliseconds; `undefined` where the text is none. */
 export function durationMs(text: string): number | undefined {

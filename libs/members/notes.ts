@@ -28,6 +28,10 @@ const notesSchema = z.object({
   loading: z.literal(true).optional(),
   /** The version that members are started with, so that no pod made in passing is an upgrade nobody decided. */
   version: z.string(),
+  /** The last `spec.config` with which the cluster was healthy, as JSON, see working-config.ts. */
+  workingConfig: z.string().optional(),
+  /** The digest of a later one that did not work, and why. */
+  refusedConfig: z.object({ attempt: z.string(), why: z.string() }).optional(),
   /** When the latest backup was due that its schedule has asked for, in milliseconds since 1970. */
   backedUpAtMs: z.number().int().optional(),
   /** When it was last asked to prove that a backup can be restored. */
@@ -44,6 +48,8 @@ const notesSchema = z.object({
   held: z.object({ version: z.string(), sinceMs: z.number().int() }).optional(),
   /** By which version's features data is written that no older one can read, e.g. "4.4". */
   features: z.string().optional(),
+  /** By topic, the names of the settings that it has from the spec. */
+  topicSettings: z.record(z.string(), z.array(z.string())).optional(),
   /** Who votes, where members without a majority cannot say so: their names. */
   voters: z.array(z.string()).optional(),
   /** The places of members in the ring of their data, by their names. */

@@ -2,7 +2,8 @@ import { type Answer, labelsOf, type ObserveContext } from '../engine/contract.t
 import { type KubeObject, labels, type ResourceType, resourceTypes } from '../kube/object.ts';
 import { answer } from './answer.ts';
 import { readBinding } from './binding.ts';
-import { type Facts, isFinished, type OwnedFact, type PodFact } from './facts/facts.ts';
+import { readWarnings } from './events.ts';
+import { type ClaimFact, type Facts, isFinished, type OwnedFact, type PodFact } from './facts/facts.ts';
 import { claimFact, resourceFact, serviceFact, shapedFact } from './facts/objects.ts';
 import { podFact } from './facts/pod.ts';
 import { memberName, memberNumber } from './names.ts';
@@ -84,8 +85,16 @@ export async function observe<Said>(
     ...{ pods, claims, services, budgets, binding, members },
     ...(formerPods && { formerPods }),
     ...(await observeNodes(context, factsIn(pods))),
+    ...(await readWarnings(context, waitingOf(factsIn(pods), factsIn(claims)))),
   };
 }
+
+const waitingOf = (pods: PodFact[], claims: ClaimFact[]): { uid: string; sinceMs: number }[] => [
+  ...pods.flatMap(({ uid, startingSinceMs: sinceMs, hindrance }) =>
+    sinceMs === undefined || hindrance ? [] : { uid, sinceMs },
+  ),
+  ...claims.flatMap(({ uid, growing }) => (growing ? { uid, sinceMs: growing.sinceMs } : [])),
+];
 
 const factsIn = <Fact>(facts: Answer<Fact[]>): Fact[] => (facts.ok ? facts.value : []);
 

@@ -84,7 +84,8 @@ export function mendClaims(world: World): Step[] {
       // Where the notes on the resource are lost, those on its claims are what is left of them.
       const own = notes ? (noted.includes(claim) ? notes : undefined) : notesOn(cluster.name, [claim]);
       const isSame = isDeepStrictEqual(claim.afterDelete, afterDelete(template, own));
-      if (isSame && claim.keepUntilMs === undefined && !claim.otherOwners) return [];
+      const isMarked = !claim.isRestored && !(claim.isUnseen && hasData(claim) && notes?.formed !== false);
+      if (isSame && claim.keepUntilMs === undefined && !claim.otherOwners && isMarked) return [];
       return [takeClaim(world, claim, own, 'says what is to become of it when its cluster is deleted')];
     });
 }
@@ -98,7 +99,9 @@ export interface Fate {
 
 export function fateOf(cluster: string, claims: ClaimFact[], nowMs: number): Fate {
   const marks = claims.flatMap(({ keepUntilMs }) => (keepUntilMs === undefined ? [] : [keepUntilMs]));
-  if (marks.includes(null)) return { untilMs: null, isOver: false };
+  // A restore of the namespace brings its PVCs before the resource, however long before.
+  if (marks.includes(null) || claims.some(({ isRestored }) => isRestored))
+    return { untilMs: null, isOver: false };
   const keepMs = Math.max(0, ...claims.map(keepMsOf));
   const notes = notesOn(cluster, claims);
   const isUnused = (notes !== undefined && !isOpen(notes)) || !claims.some(hasData);
@@ -118,6 +121,6 @@ export function returned({ claims, cluster, rules }: World): Condition[] {
   if (found === undefined) return [];
   const { kind } = rules.resource;
   const selector = `${labels.engine}=${rules.name},${labels.cluster}=${cluster.name}`;
-  const message = `at ${found} it found the data of the deleted ${kind} of this name, and has it since. To begin empty, delete it, then its claims (kubectl delete pvc --selector ${selector}), and apply it again`;
+  const message = `at ${found} it found the data of the deleted ${kind} of this name, and has it since. To begin empty, delete it, then its claims (kubectl -n ${cluster.namespace} delete pvc --selector ${selector}), and apply it again`;
   return [{ type: 'Returned', status: 'True', reason: 'DataFound', message }];
 }

@@ -3,6 +3,7 @@ import type { Answer, ObserveContext } from '../engine/contract.ts';
 import { sortedJson } from '../engine/digest.ts';
 import { describeError } from '../errors/catalogue.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../kube/object.ts';
+import { isMadeFor } from './objects/owned.ts';
 import type { Rules } from './rules.ts';
 
 /**
@@ -28,6 +29,8 @@ export interface PasswordFact {
   other: 'next' | 'previous' | null;
   /** The spec names a Secret that has it. */
   isGiven?: true;
+  /** Nothing shows that Quorate has made it, so it is never written. */
+  isForeign?: true;
   /** That Secret has another one. */
   isOutdated: boolean;
 }
@@ -81,7 +84,9 @@ export async function readPassword(
     const controller = secret && controllerOf(secret);
     const isOwn = controller === undefined || controller.uid === resource?.metadata.uid;
     const { password, next, previous, members } = entriesOf(isOwn ? secret : undefined);
-    if (!secret || password === undefined) return { fact: { ok: true, value: null } };
+    const isForeign = secret && members === undefined && !isMadeFor(secret, key, resource?.metadata.uid);
+    if (!secret || password === undefined || (isForeign && spec.success && !asked))
+      return { fact: { ok: true, value: null } };
     const wanted = asked?.secret === undefined ? undefined : entriesOf(await read(asked.secret))['password'];
     const other = next ?? previous;
     const fact: PasswordFact = {
@@ -91,6 +96,7 @@ export async function readPassword(
       }),
       other: next !== undefined ? 'next' : previous !== undefined ? 'previous' : null,
       ...(asked?.secret !== undefined && { isGiven: true }),
+      ...(isForeign && { isForeign }),
       isOutdated: wanted !== undefined && wanted !== password,
     };
     return {

@@ -1,4 +1,5 @@
 import type { Blocked, ClusterStatus, Plan } from '../engine/contract.ts';
+import { inNamespace } from './advice.ts';
 import { continuouslyKept, logSteps } from './backup/continuous.ts';
 import { backedUp, nextBackupMs, withBackup } from './backup/schedule.ts';
 import { bindingSecretName } from './binding.ts';
@@ -10,10 +11,12 @@ import { drainable, enoughServe, placementOf, type Survives, survivalConditions 
 import { isOpen } from './notes.ts';
 import { mendClaims, returned, withNotes } from './outliving.ts';
 import type { Rules } from './rules.ts';
+import { sizeRefused } from './situations/birth.ts';
 import { goneDecision } from './situations/death.ts';
 import { statusOf } from './status.ts';
 import { versionSupported } from './support.ts';
 import { unissuedCause } from './tls.ts';
+import { notApplied, noteWorking, tryConfig, withTrial } from './working-config.ts';
 import { type Decided, type Situation, type World, worldOf } from './world.ts';
 import { tellZones } from './zone.ts';
 
@@ -63,13 +66,21 @@ export const planBy =
     // A cluster is deleted because its resource is, never because its spec is missing.
     if (spec === undefined) throw new Error('the resource exists, but there is no spec to plan for');
     const { rules, see, runbook, status = statusOf, causes, survives = enoughServe } = operation;
-    const seen = worldOf(rules, spec, facts, facts.resource, nowMs);
-    const understood = see ? see(seen) : (seen as Where);
-    const world = { ...understood, drainable: drainable(understood, survives) };
+    const { resource } = facts;
+    const seen = worldOf(rules, spec, facts, resource, nowMs);
+    const tooSmall = sizeRefused(seen);
+    if (tooSmall) return complete('InvalidSpec', tooSmall, undefined);
+    const understand = (plain: World<Spec, Said>): Where => (see ? see(plain) : (plain as Where));
+    const trial = tryConfig(understand(seen), (other) =>
+      understand(worldOf(rules, other, facts, resource, nowMs)),
+    );
+    const world = { ...trial.world, drainable: drainable(trial.world, survives) };
     const replaced = replacementsIn(world, operation);
-    const [reason, found] = replaced.decided
-      ? ['MemberReplaced', replaced.decided]
-      : classify(runbook, world);
+    const [reason, found] = trial.decided
+      ? ['SettingsChanged', trial.decided]
+      : replaced.decided
+        ? ['MemberReplaced', replaced.decided]
+        : withTrial(trial, classify(runbook, world));
     const decided = withBackup(world, found);
     const { condition, requeueAfterMs = Number.POSITIVE_INFINITY } = degraded(world, [
       ...(causes?.(world) ?? []),
@@ -93,7 +104,17 @@ export const planBy =
     const steps = world.template.paused
       ? own
       : [...ofClaims, ...logSteps(seen), ...tellZones(seen), ...own, ...replaced.steps, ...aside.steps];
-    const due = { ...decided, steps, ...(Number.isFinite(soon) && { requeueAfterMs: soon }) };
+    const isProven = reason === 'Healthy' && steps.length === 0 && !world.template.paused;
+    const blocked = decided.blocked && {
+      ...decided.blocked,
+      action: inNamespace(decided.blocked.action, facts.namespace),
+    };
+    const due = {
+      ...decided,
+      ...(blocked && { blocked }),
+      steps: isProven ? noteWorking(world) : steps,
+      ...(Number.isFinite(soon) && { requeueAfterMs: soon }),
+    };
     const said = status(world, reason, decided);
     const isBound = facts.binding?.ok && ['current', 'outdated'].includes(facts.binding.value?.state ?? '');
     const dueAtMs = Math.min(
@@ -106,7 +127,9 @@ export const planBy =
       placement,
       ...(isBound && { binding: { name: bindingSecretName(facts.name) } }),
       conditions: [
-        ...said.conditions,
+        ...said.conditions.map((each) =>
+          each.type === 'SpecApplied' && trial.blocked ? notApplied(trial.blocked) : each,
+        ),
         condition,
         ...survivalConditions(world, placement, said['phase'] === 'Creating'),
         ...returned(seen),

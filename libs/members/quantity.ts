@@ -6,9 +6,15 @@ const fractions = ['', 'm', 'u', 'n'];
 
 /** As a number; `undefined` where the text is no quantity. */
 export function amountOf(quantity: string): number | undefined {
-  const [, number, unit = ''] = /^([0-9]+(?:\.[0-9]+)?)([EPTGMk]i?|Ki|[mun])?$/.exec(quantity) ?? [];
+  const [, number, unit = ''] =
+    /^\+?((?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][-+]?[0-9]+)?)([EPTGMk]i?|Ki|[mun])?$/.exec(quantity) ?? [];
   if (number === undefined) return undefined;
   if (fractions.includes(unit)) return Number(number) / 1000 ** fractions.indexOf(unit);
   const power = binary.indexOf(unit);
   return Number(number) * (power > 0 ? 1024 ** power : 1000 ** decimal.indexOf(unit));
+}
+
+/** Kubernetes rounds up to a thousandth. */
+export function isSameAmount(one: string, other: string): boolean {
+  return one === other || Math.abs((amountOf(one) ?? Number.NaN) - (amountOf(other) ?? Number.NaN)) <= 0.001;
 }

@@ -6,29 +6,35 @@ import { type KubeCondition, type KubeObject, resourceTypes } from '../kube/obje
 import type { CertificateFact, CertificatesFact, IssuanceFact, PeriodFact } from './facts/facts.ts';
 import { shapedFact, timeOf } from './facts/objects.ts';
 import { issuerAnnotation } from './issuer.ts';
-import { isOfEarlier } from './objects/owned.ts';
+import { isMadeFor, isOfEarlier } from './objects/owned.ts';
 import { answer } from './observe.ts';
 import { entriesOf } from './password.ts';
 import type { Rules } from './rules.ts';
 import { authoritySecretName, type CertificateFiles, ownCertificate } from './tls.ts';
 
-/** The entries of a Secret; `undefined` where there is none, or it is about to go with an earlier cluster of this name. */
-export type ReadSecret = (name: string) => Promise<Record<string, string> | undefined>;
+export interface ReadSecret {
+  /** The entries of a Secret; `undefined` where there is none, or it is about to go with an earlier cluster of this name. */
+  (name: string): Promise<Record<string, string> | undefined>;
+  /** Nothing shows that Quorate has made it for this cluster. */
+  isForeign(name: string): Promise<boolean>;
+}
 
 /** Reads each Secret once. */
 export function secretReader(rules: Rules, { key, kube, resource, signal }: ObserveContext): ReadSecret {
   const owner = { kind: rules.resource.kind, name: key.name, uid: resource?.metadata.uid ?? '' };
-  const read = new Map<string, ReturnType<ReadSecret>>();
-  const get: ReadSecret = async (name) => {
-    const secret = await kube.get(resourceTypes.secret, key.namespace, name, signal);
-    const isGoing = !secret || secret.metadata.deletionTimestamp !== undefined || isOfEarlier(secret, owner);
-    return isGoing ? undefined : entriesOf(secret);
-  };
-  return (name) => {
-    const known = read.get(name) ?? get(name);
+  const read = new Map<string, Promise<KubeObject | undefined>>();
+  async function get(name: string): Promise<KubeObject | undefined> {
+    const known = read.get(name) ?? kube.get(resourceTypes.secret, key.namespace, name, signal);
     read.set(name, known);
-    return known;
-  };
+    const secret = await known;
+    return secret && secret.metadata.deletionTimestamp === undefined && !isOfEarlier(secret, owner)
+      ? secret
+      : undefined;
+  }
+  return Object.assign((name: string) => get(name).then((secret) => secret && entriesOf(secret)), {
+    isForeign: (name: string) =>
+      get(name).then((secret) => secret !== undefined && !isMadeFor(secret, key, owner.uid)),
+  });
 }
 
 /** What these certificates say of themselves, and cert-manager of that of the cluster; `undefined` where neither matters. */
@@ -52,7 +58,9 @@ export async function readCertificates(
     });
     const isOwn = asked.some(({ secret }) => secret === own.secret);
     const authority = isOwn ? await read(authoritySecretName(key.name)) : undefined;
+    const isForeign = isOwn && !hasIssuer && (await read.isForeign(own.secret));
     return {
+      ...(isForeign && { isForeign }),
       found: Object.fromEntries(await Promise.all(found)),
       hasAuthority: authority?.['tls.key'] !== undefined,
       ...(hasIssuer && { issuance: await readIssuance(rules, own.secret, context).catch(unread) }),

@@ -26,6 +26,11 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
   }
   const type = 'SpecApplied';
   const said = unused.map((path) => `${path} is accepted for compatibility and has no effect.`);
+  const growing = world.claims.flatMap(({ name, size, growing: has }) =>
+    has ? `PVC ${name} has ${has.capacity} of ${size}` : [],
+  );
+  if (older.size === 0 && growing.length > 0)
+    return { type, status: 'False', reason: 'VolumesGrowing', message: growing.join(', ') };
   if (older.size === 0) {
     const message = ['all members are as the spec asks for.', ...said].join(' ').replace(/\.$/, '');
     return { type, status: 'True', reason: 'AsAsked', message };

@@ -20,6 +20,11 @@ export const preset = z
 /** A quantity of the Kubernetes API, e.g. "10Gi". */
 export const quantity = z.string().regex(/^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$/, 'a quantity, e.g. "10Gi"');
 
+/** An image whose tag is `spec.version`. Not a pattern of the CRD: a stored resource that fails one cannot be patched. */
+export const repository = z
+  .string()
+  .refine((image) => /^(.*\/)?[^/:@]+$/.test(image), 'must have no tag: write that in spec.version');
+
 export const keepAfterDelete = duration
   .optional()
   .describe(
@@ -28,7 +33,7 @@ export const keepAfterDelete = duration
 
 export const replaceAfter = z
   .string()
-  .regex(/^(never|[1-9][0-9]{0,5}[smhd])$/, 'a length of time, e.g. "1h", or "never"')
+  .regex(/^(never|[1-9][0-9]{0,5}[smhdw])$/, 'a length of time, e.g. "1h", or "never"')
   .optional()
   .describe(
     'How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes if absent. With "never", not even a member whose node is deleted is replaced without a request.',

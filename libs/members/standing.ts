@@ -16,7 +16,7 @@ import {
   roleService,
   serviceShape,
 } from './objects/services.ts';
-import { amountOf } from './quantity.ts';
+import { amountOf, isSameAmount } from './quantity.ts';
 import { deletions } from './situations/death.ts';
 import { mendPassword } from './situations/password.ts';
 import type { ApplyBinding } from './steps/binding.ts';
@@ -177,7 +177,7 @@ function growClaims(world: World): Step[] {
     const wanted = claimSizeOf(templateOf(world, { name }));
     const amount = amountOf(wanted ?? '');
     if (wanted === undefined || amount === undefined || phase !== 'Bound' || deleting) return [];
-    if ((amountOf(size ?? '') ?? amount) >= amount) return [];
+    if ((amountOf(size ?? '') ?? amount) >= amount || isSameAmount(size ?? '', wanted)) return [];
     const args: GrowClaim = { name, uid, size: wanted };
     return [
       {

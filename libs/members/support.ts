@@ -61,3 +61,7 @@ export function versionSupported(
     message: `${product} ${series.name} is supported by its makers`,
   };
 }
+
+/** What is said of a `spec.version` that is none. YAML reads 17.10 as the number 17.1. */
+export const wholeVersion = (versions: Versions): string =>
+  `must be a whole version in quotes, e.g. "${versions.default}"`;

@@ -128,7 +128,7 @@ export function certificateIn(
   { secret }: Pick<CertificateFiles, 'secret'>,
 ): CertificateFact | null {
   const isOwn = secret === ownCertificate(world.cluster.name).secret;
-  if (isOwn && isIssuerChanged(world) && !isInUse(world)) return null;
+  if (isOwn && (isIssuerChanged(world) || factsOf(world)?.isForeign) && !isInUse(world)) return null;
   return factsOf(world)?.found[secret] ?? null;
 }
 
@@ -151,7 +151,7 @@ export function certificateSteps(world: World): Step[] {
   // The note of its issuer may be lost. As long as the Certificate is there, cert-manager issues it.
   const isIssued = typeof known.issuance === 'object' && known.issuance.ownerUid === cluster.uid;
   if (asking || isIssued || !template.issuesFor) return asking ?? [];
-  const certificate = known.found[secret];
+  const certificate = known.isForeign ? certificateIn(world, { secret }) : known.found[secret];
   // Members trust the one that is lost, and would not trust another. When all of them begin anew, they do; and a pod that is made again
   // waits for its certificate while others still end.
   const running = world.pods.filter(({ hasRun, deleting }) => hasRun && !deleting);
@@ -282,7 +282,9 @@ export function certificateCauses(world: World): Cause[] {
     if (resource.issuer)
       return `see why cert-manager does not renew it: kubectl describe certificate ${ownCertificate(cluster.name).secret}`;
     if (!known?.hasAuthority) return wayOut(world, isValid);
-    return isHeld || 'see why Quorate cannot renew it: quorate events';
+    return (
+      isHeld || `see why Quorate cannot renew it: quorate events ${cluster.name} -n ${cluster.namespace}`
+    );
   };
   const unissued = unissuedCause(world);
   const refused = refusedIssuer(world, isInUse(world));

@@ -32,6 +32,13 @@ export const natsSettings = z.object({
     .describe(
       'URLs of the NATS servers, separated by commas. With `tls://`, or with `NATS_CA` or `NATS_CERT`, the connection is encrypted or not made.',
     ),
+  NATS_STREAM_PREFIX: z
+    .string()
+    .regex(/^[\w-]*$/)
+    .optional()
+    .describe(
+      'Goes before the names of the streams `EVENTS`, `DECISIONS` and `DEAD`, e.g. `QUORATE_`. The same for all services.',
+    ),
   NATS_USER: z.string().optional().describe('Name of the user.'),
   NATS_PASSWORD: z.string().optional().describe('Password of the user. Secret.'),
   NATS_TOKEN: z.string().optional().describe('Token, instead of user and password. Secret.'),

@@ -29,13 +29,14 @@ import type { CertificateFiles } from '../../libs/members/tls.ts';
 import { runProcess } from '../../libs/service/process.ts';
 import { version } from '../../libs/service/version.ts';
 import { openStore } from '../../libs/store/open.ts';
+import type { Store } from '../../libs/store/store.ts';
 import { fetchBackup } from './fetch.ts';
 import { fill } from './fill.ts';
 import { keepLog, saidOf } from './keep-log.ts';
 import { sayNeeded } from './needed.ts';
-import { verifyBackup } from './read.ts';
+import { readManifest, verifyBackup } from './read.ts';
 import { readData } from './read-data.ts';
-import { fetchLog, findLog, verifyLog } from './read-log.ts';
+import { checkRoom, fetchLog, findLog, verifyLog } from './read-log.ts';
 import { cipherOf, entriesIn } from './secrets.ts';
 import { databasesOf, take } from './take.ts';
 
@@ -81,6 +82,7 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
     await sayNeeded(job, place.store, new Date(), signal);
     const reading = { ...place, job, ...(file && { file }), signal };
     if (job.at) await (command === 'reach' ? findLog : verifyLog)(reading, job.at);
+    else if (!job.fileOf) checkRoom(job, await readManifest(place.store, job.folder, signal), []);
     if (command === 'verify') await verifyBackup(reading);
     return { isWhole: true } satisfies z.infer<typeof verified>;
   }
@@ -179,10 +181,20 @@ const tlsIn = (entries: Record<string, string>, files: CertificateFiles): Access
   return { authority, certificate, key };
 };
 
-const placeOf = async ({ to, isEncrypted }: Pick<BackupSource, 'to' | 'isEncrypted'>) => ({
-  store: await openStore(to, entriesIn(folders.credentials), folders.backups),
-  cipher: isEncrypted ? cipherOf(entriesIn(folders.encryption)) : undefined,
+const placeOf = async (job: Pick<BackupSource, 'to' | 'isEncrypted'> & { folder?: string }) => ({
+  store: await storeOf(job),
+  cipher: job.isEncrypted ? cipherOf(entriesIn(folders.encryption)) : undefined,
 });
+
+/** Until 0.2.0 Kubernetes made `$` of `$$` in a job, so older backups are under that name. */
+async function storeOf({ to, folder }: Pick<BackupSource, 'to'> & { folder?: string }): Promise<Store> {
+  const open = (place: BackupSource['to']) =>
+    openStore(place, entriesIn(folders.credentials), folders.backups);
+  const [store, text] = [await open(to), JSON.stringify(to)];
+  if (command === 'take' || folder === undefined || !text.includes('$$')) return store;
+  const isThere = (await store.list(`${folder}*`, new AbortController().signal)).length > 0;
+  return isThere ? store : open(JSON.parse(text.replaceAll('$$', () => '$')));
+}
 
 function jobAs<Job>(schema: z.ZodType<Job>): Job {
   return schema.parse(JSON.parse(process.env[jobVariable] ?? 'null'));

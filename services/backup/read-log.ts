@@ -40,11 +40,11 @@ export async function findLog({ job, store, signal }: Reading, at: string): Prom
 }
 
 /** The backup is there as it was kept, and beside it what is made of it. */
-function checkRoom({ roomBytes }: VerifyJob, { parts }: Manifest, pieces: LogPiece[]): void {
+export function checkRoom({ roomBytes }: VerifyJob, { parts }: Manifest, pieces: LogPiece[]): void {
   const sum = (some: { sizeBytes: number }[]) => some.reduce((bytes, { sizeBytes }) => bytes + sizeBytes, 0);
   const [backup, log] = [sum(parts), sum(pieces)];
   if (roomBytes === undefined || 2 * backup + log <= roomBytes) return;
-  const needed = `twice ${sizeText(backup)} of the backup, and ${sizeText(log)} that were written since`;
+  const needed = `twice ${sizeText(backup)} of the backup${log > 0 ? `, and ${sizeText(log)} that were written since` : ''}`;
   throw new QuorateError('VOLUME_TOO_SMALL', `${sizeText(roomBytes)} are less than ${needed}`);
 }
 

@@ -55,9 +55,11 @@ describe('looks', () => {
   });
 
   test('ask the members of a cluster at rest, also where its plan wants no other pass', () => {
-    const { plan: { requeueAfterMs, ...plan } = assert.fail(), ...rest } = pass({ members: calm });
-    assert.equal(looks.after(engine, { ...rest, plan }).look?.everyMs, 10_000);
-    assert.deepEqual(looks.after(engine, { ...rest, plan, wokenBy: ['an event'] }), {
+    const plan = { reason: 'Healthy', message: '', steps: [], status: undefined };
+    const patient = { ...engine, plan: () => plan };
+    const decision = pass({ members: calm }, { plan });
+    assert.equal(looks.after(patient, decision).look?.everyMs, 10_000);
+    assert.deepEqual(looks.after(patient, { ...decision, wokenBy: ['an event'] }), {
       requeueAfterMs: 10_000,
     });
   });

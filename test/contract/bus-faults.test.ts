@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
 import { describe, test } from 'node:test';
 import { AckPolicy, jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect as connectNats } from '@nats-io/transport-node';
 import type { Bus } from '../../libs/bus/bus.ts';
 import type { DecisionMeta } from '../../libs/bus/decisions.ts';
+import { startNats } from '../servers.ts';
 import { until } from '../wait.ts';
 import { event, parts, type TestBus, withBus } from './bus-setup.ts';
 
@@ -176,4 +178,37 @@ describe('decisions', { concurrency: 4 }, () => {
       assert.equal((await laterThan(16)).length, 60);
       assert.equal((await laterThan(16))[0], 100);
     }));
+});
+
+test("somebody else's stream EVENTS is left as it is, and Quorate goes on under other names", async (t) => {
+  const nats = await startNats();
+  const connection = await connectNats({ servers: nats.url });
+  t.after(() => connection.close().then(nats.stop));
+  const { streams } = await jetstreamManager(connection);
+  const { config } = await streams.add({ name: 'EVENTS', subjects: ['shop.>'] });
+  await jetstream(connection).publish('shop.order');
+  // The names are read when a process starts.
+  const program = `const { connectBus } = await import('./libs/bus/bus.ts');
+    const log = { info: console.log, debug() {}, warn: (said) => console.log(JSON.stringify(said)) };
+    await connectBus({ url: '${nats.url}', name: 'test', log, signal: new AbortController().signal });`;
+  const start = (NATS_STREAM_PREFIX: string) => {
+    const child = spawn(process.execPath, ['--eval', program], {
+      env: { ...process.env, NATS_STREAM_PREFIX },
+    });
+    t.after(() => child.kill('SIGKILL'));
+    let log = '';
+    child.stdout.on('data', (block) => {
+      log += block;
+    });
+    return () => log;
+  };
+  const log = start('');
+  await until('it says why', () =>
+    /somebody else has a NATS stream of that name: EVENTS.*NATS_STREAM_PREFIX/.test(log()),
+  );
+  assert.deepEqual(await streams.names().next(), ['EVENTS']);
+  start('QUORATE_');
+  await until('it has its streams', async () => (await streams.names().next()).length === 4);
+  const after = await streams.info('EVENTS');
+  assert.deepEqual([after.config, after.state.messages], [config, 1]);
 });

@@ -219,7 +219,7 @@ test('a replica that may lack writes leads only when a person says so', async ()
   servers.signal(replica.name, 'SIGCONT');
   await passUntil(({ blocked }) => blocked !== undefined);
   const { blocked, steps } = await pass();
-  assert.match(blocked?.action ?? '', /kubectl label pod NAME quorate.io\/role=primary/);
+  assert.match(blocked?.action ?? '', /kubectl -n \S+ label pod NAME quorate.io\/role=primary/);
   assert.deepEqual(steps, []);
   const pod = kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === replica.name);
   Object.assign(pod?.metadata.labels ?? {}, { [labels.role]: 'primary' });

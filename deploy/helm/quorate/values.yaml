@@ -167,6 +167,9 @@ nats:
   # URLs of an existing NATS, separated by commas, without credentials: `nats://…`, or `tls://…` for
   # TLS. Empty: one is installed for Quorate, a single server.
   url: ""
+  # Goes before the names of the streams EVENTS, DECISIONS and DEAD, where an existing NATS has
+  # streams of these names, e.g. `QUORATE_`.
+  streamPrefix: ""
   # Credentials for an existing NATS.
   auth:
     # Name of the Secret that holds them; empty: none are needed.

@@ -4,7 +4,8 @@ import { clusterBackup } from '../../members/backup/spec.ts';
 import { duration } from '../../members/duration.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, replaceAfter, storage } from '../../members/spec.ts';
+import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec.ts';
+import { wholeVersion } from '../../members/support.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
@@ -36,11 +37,14 @@ const racks = z
 
 const fields = z.object({
   version: z
-    .string()
-    .regex(/^(4\.1|([5-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, 'from 4.1.0 on')
+    .string(wholeVersion(versions.cassandra))
+    .regex(
+      /^(4\.1|([5-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/,
+      `${wholeVersion(versions.cassandra)}, from 4.1.0 on`,
+    )
     .default(versions.cassandra.default)
     .describe('The version of Cassandra, e.g. "5.0.9": the tag of the image.'),
-  image: z.string().min(1).default('docker.io/library/cassandra').describe('The image without its tag.'),
+  image: repository.default('docker.io/library/cassandra').describe('The image without its tag.'),
   members: z
     .number()
     .int()

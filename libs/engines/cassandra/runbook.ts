@@ -9,7 +9,7 @@ import {
   predecessorLeft,
 } from '../../members/situations/birth.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
-import { configTaken } from '../../members/situations/config.ts';
+import { configCorrected, configTaken } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/loading.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
@@ -65,6 +65,7 @@ const runbook: Situation<World>[] = [
     versionCorrected,
     imageCorrected,
     specCorrected,
+    configCorrected,
   ],
   ...[diskGone, claimMissing, podFinished, guarding, forming, loaderLeft],
   ...standing([returning, allLost, ringNoted, left, joinerHeldUp, placeTaken, correcting, joining, waiting]),

@@ -46,7 +46,7 @@ test('what keeps a pod from running is named, in the words of Kubernetes, with w
     [
       'ContainerFailing',
       'CrashLoopBackOff (exit code 1: bad flag)',
-      /does not keep running.*bad flag.*kubectl logs/,
+      /does not keep running.*bad flag.*kubectl -n default logs/,
     ],
     [
       'PodFailed',

@@ -7,6 +7,7 @@ import { type ClientTls, connectEtcd } from './client/client.ts';
 import { etcdError } from './client/errors.ts';
 import { checkSnapshot, snapshotOf } from './client/snapshot.ts';
 import { clientPort, dataIn, restoredIn, snapshotName } from './names.ts';
+import { bumpsRevision, bumpsSince } from './version-rules.ts';
 
 /** How long a member may take to say how it is, in milliseconds. */
 const answerTimeoutMs = 5000;
@@ -18,6 +19,11 @@ const endpointAt = (host: string): string => (port.test(host) ? host : `${host}:
 /** etcd's own snapshots: one file, from a follower that has all that was confirmed. */
 export const copying: Copying = {
   smallest: { size: 1 },
+  isUnpacked: true,
+  warning: ({ version = bumpsSince }: { version?: string }) =>
+    bumpsRevision(version)
+      ? undefined
+      : `etcd ${version} goes back to the revision of the backup, and watches that resume miss events: restart all clients, or use ${bumpsSince} or later`,
   async copy(hosts, { tls, signal }) {
     const tlsTo = (host: string) => tls && { ...tls, name: host.replace(port, '') };
     const asked = await Promise.allSettled(hosts.map((host) => candidateAt(host, tlsTo(host), signal)));

@@ -5,8 +5,9 @@ import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { passedOn, podSpec, variables } from '../../members/pod-spec.ts';
-import { keepAfterDelete, paused, preset, replaceAfter } from '../../members/spec.ts';
+import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec.ts';
 import { memberStatus } from '../../members/status.ts';
+import { wholeVersion } from '../../members/support.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
 import { checkSettings, conflicts, isForcing } from './settings.ts';
@@ -84,14 +85,12 @@ const fields = z.object({
     .min(1)
     .max(mostMembers)
     .describe('The number of members wanted, 1 to 7. Odd numbers survive more: 3 lose one, 5 lose two.'),
-  repository: z
-    .string()
-    .min(1)
+  repository: repository
     .default('quay.io/coreos/etcd')
     .describe('The image of the members without its tag; the tag is "v" and the version.'),
   version: z
-    .string()
-    .regex(/^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
+    .string(wholeVersion(versions.etcd))
+    .regex(/^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.etcd))
     .default(versions.etcd.default)
     .describe('The version of etcd, e.g. "3.6.14".'),
   preset,

@@ -15,6 +15,7 @@ import {
 } from './names.ts';
 import type { EtcdSpec } from './resource.ts';
 import { settingVariables } from './settings.ts';
+import { bumpsRevision } from './version-rules.ts';
 
 /** How the process of a member is started. */
 
@@ -169,7 +170,7 @@ function restoreCommand(
   isTls: boolean,
 ): string[] {
   const url = peerUrl(cluster, spec, number, isTls);
-  const isNew = compareVersions(template.version, '3.5.16') >= 0;
+  const isNew = bumpsRevision(template.version);
   return [
     ...[isNew ? 'etcdutl' : 'etcdctl', 'snapshot', 'restore', `${folder}/backup/${snapshotName}`],
     ...[`--data-dir=${restoredIn(folder)}`, `--name=${name}`, `--initial-cluster=${name}=${url}`],

@@ -68,3 +68,9 @@ const refusal = {
     action: `set spec.version to a version of ${partsOf(present).major}.${partsOf(present).minor + 1} first, and go on when that is reached`,
   }),
 };
+
+/** From this version on, the image has an `etcdutl` that lets a restored member go on with a higher revision. */
+export const bumpsSince = '3.5.16';
+
+export const bumpsRevision = (version: string): boolean =>
+  compareVersions(version.replace(/^v/, ''), bumpsSince) >= 0;

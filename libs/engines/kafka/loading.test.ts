@@ -37,8 +37,15 @@ test('no client is led to a restored cluster before all of its backup is there, 
         JSON.stringify(loader()?.['status'] ?? {}).includes('Running'),
     );
     assert.equal(isOpen(), false);
-    const terminated = { message: JSON.stringify(words), finishedAt: new Date(node.nowMs()).toISOString() };
-    Object.assign(loader()?.['status'] ?? {}, { phase, containerStatuses: [{ state: { terminated } }] });
+    const terminated = {
+      exitCode: phase === 'Succeeded' ? 0 : 1,
+      message: JSON.stringify(words),
+      finishedAt: new Date(node.nowMs()).toISOString(),
+    };
+    Object.assign(loader()?.['status'] ?? {}, {
+      phase,
+      containerStatuses: [{ name: 'backup', state: { terminated } }],
+    });
   }
 
   await ends('Failed', { code: 'KAFKA_UNREACHABLE', message: 'no answer', retryable: true });

@@ -4,7 +4,8 @@ import { duration } from '../../members/duration.ts';
 import { checkExternalAccess, externalAccess } from '../../members/external-access.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, quantity, replaceAfter, storage } from '../../members/spec.ts';
+import { password, paused, preset, quantity, replaceAfter, repository, storage } from '../../members/spec.ts';
+import { wholeVersion } from '../../members/support.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
 import { checkSettings, checkTlsSettings } from './settings.ts';
@@ -42,8 +43,11 @@ const controllers = z
 
 const fields = z.object({
   version: z
-    .string()
-    .regex(/^(3\.9|([4-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, 'from 3.9.0 on')
+    .string(wholeVersion(versions.kafka))
+    .regex(
+      /^(3\.9|([4-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/,
+      `${wholeVersion(versions.kafka)}, from 3.9.0 on`,
+    )
     .default(versions.kafka.default)
     .describe('The version of Kafka, e.g. "4.4.0": the tag of the image.'),
   featuresAfter: duration
@@ -51,7 +55,7 @@ const fields = z.object({
     .describe(
       'How long all members run a new version before its features are used, e.g. "1d". Until then you can go back to the version of before.',
     ),
-  image: z.string().min(1).default('docker.io/apache/kafka').describe('The image without its tag.'),
+  image: repository.default('docker.io/apache/kafka').describe('The image without its tag.'),
   members: z
     .number()
     .int()

@@ -9,7 +9,7 @@ import {
   predecessorLeft,
 } from '../../members/situations/birth.ts';
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
-import { configTaken } from '../../members/situations/config.ts';
+import { configCorrected, configTaken } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/loading.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
@@ -67,7 +67,7 @@ import {
   well,
 } from './situations/rolling.ts';
 import { listenersChanging } from './situations/tls.ts';
-import { topicsChanged } from './situations/topics.ts';
+import { settingsNoted, topicsChanged } from './situations/topics.ts';
 import { memberStrange, passwordSet, rightsChanged, usersChanged, usersUnread } from './situations/users.ts';
 import { withTls } from './tls.ts';
 import { topicCauses } from './topics.ts';
@@ -110,6 +110,7 @@ const runbook: Situation<World>[] = [
     versionCorrected,
     imageCorrected,
     specCorrected,
+    configCorrected,
     diskGone,
     claimMissing,
     podFinished,
@@ -141,7 +142,7 @@ const runbook: Situation<World>[] = [
     featuresNoted,
   ]),
   ...standing([featuresRaised, topicsChanged, versionRefused, copiesBehind, usersUnread]),
-  ...standing([announced, restoringCopies, leaving, movesPaused, well]),
+  ...standing([announced, restoringCopies, leaving, movesPaused, settingsNoted, well]),
 ];
 
 /** Decides what to do for a cluster of Kafka. Pure. */

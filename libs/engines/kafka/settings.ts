@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { propertyLine, propertyProblem } from '../../members/properties.ts';
 import { refuseSettings } from '../../members/spec.ts';
 
 /** `spec.config`: Kafka's own settings, as in server.properties. Pure. */
@@ -12,9 +13,7 @@ const own =
 export const checkSettings = refuseSettings((name, value) => {
   if (own.test(name)) return 'Quorate sets this itself: remove it';
   if (!/^[a-z][A-Za-z0-9_.-]*$/.test(name)) return 'is no setting of Kafka';
-  // A backslash at its end would make the next line a part of it.
-  const isLine = ['string', 'number', 'boolean'].includes(typeof value) && /^[^\n\r\\]*$/.test(String(value));
-  return isLine ? undefined : 'must be a text without line breaks and backslashes, a number, true or false';
+  return propertyProblem(value);
 });
 
 /** With `spec.tls`, also these: with other certificates, members would not trust each other. */
@@ -56,5 +55,5 @@ export const leastInSync = (settings: Settings = {}, members: number): number =>
 export const configText = (settings: Settings = {}, members: number): string =>
   Object.entries({ ...copiesFor(members), ...settings })
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, value]) => `${name}=${value}\n`)
+    .map(([name, value]) => propertyLine(name, value))
     .join('');

@@ -7,6 +7,7 @@ import type { Topic, TopicsChange, TopicsFact } from './topics.ts';
 /** Numbers of Kafka's protocol. */
 export const ofTopic = 2 as const;
 export const set = 0 as const;
+const unset = 1 as const;
 
 /** By the name of the topic or the number of the member, and that of the setting. */
 export async function settingsOf(
@@ -58,12 +59,19 @@ export async function changeTopics(
     ...{ name, numPartitions: partitions, replicationFactor: copies, assignments: [] },
     configs: Object.entries(config).map(([each, value]) => ({ name: each, value: String(value) })),
   }));
-  if (made.length > 0) await createTopicsV7.api.async(connection, made, timeoutMs, false);
+  // Kafka does the rest of a request where it refuses one topic. So do we.
+  const failures: unknown[] = [];
+  const later = (error: unknown) => void failures.push(error);
+  if (made.length > 0) await createTopicsV7.api.async(connection, made, timeoutMs, false).catch(later);
   const larger = Object.entries(grown).map(([name, count]) => ({ name, count, assignments: null }));
-  if (larger.length > 0) await createPartitionsV3.api.async(connection, larger, timeoutMs, false);
+  if (larger.length > 0)
+    await createPartitionsV3.api.async(connection, larger, timeoutMs, false).catch(later);
   const changed = Object.entries(configs).map(([resourceName, texts]) => ({
     ...{ resourceType: ofTopic, resourceName },
-    configs: Object.entries(texts).map(([name, value]) => ({ name, value, configOperation: set })),
+    configs: Object.entries(texts).map(([name, value]) =>
+      value === null ? { name, configOperation: unset } : { name, value, configOperation: set },
+    ),
   }));
-  if (changed.length > 0) await incrementalAlterConfigsV1.api.async(connection, changed, false);
+  if (changed.length > 0) await incrementalAlterConfigsV1.api.async(connection, changed, false).catch(later);
+  if (failures.length > 0) throw failures[0];
 }

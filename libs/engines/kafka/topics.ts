@@ -54,10 +54,12 @@ export function checkTopics(
   { topics: asked = [], members }: { topics?: Topic[] | undefined; members: number },
   context: z.RefinementCtx,
 ): void {
+  const names = new Set<string>();
   for (const [index, { name, copies = 1 }] of asked.entries()) {
     const refuse = (field: string, message: string) =>
       context.addIssue({ code: 'custom', path: ['topics', index, field], message });
-    if (asked.findIndex((other) => other.name === name) < index) refuse('name', `${name} is there twice`);
+    if (names.has(name)) refuse('name', `${name} is there twice`);
+    names.add(name);
     if (copies > members) refuse('copies', `there are ${members} members for ${copies} copies`);
   }
 }
@@ -70,8 +72,8 @@ export interface TopicsChange {
   created: Topic[];
   /** With how many partitions they are to be. */
   grown: Record<string, number>;
-  /** Only what differs. */
-  configs: Record<string, Record<string, string>>;
+  /** Only what differs. `null` is the default again. */
+  configs: Record<string, Record<string, string | null>>;
 }
 
 /** As Kafka tells it: `1` may be `1.0` there, and lists have no spaces. */
@@ -117,7 +119,10 @@ export const topicsAmong = (present: TopicsFact, asked: Topic[]): TopicsFact =>
 /** What there is once this was told. */
 export function topicsAfter(present: TopicsFact, { created, grown, configs }: TopicsChange): TopicsFact {
   const before = Object.entries(present).map(([name, { partitions, config }]) => {
-    const found = { partitions: grown[name] ?? partitions, config: { ...config, ...configs[name] } };
+    const texts = Object.entries({ ...config, ...configs[name] }).flatMap(([each, value]) =>
+      value === null ? [] : [[each, value] as const],
+    );
+    const found = { partitions: grown[name] ?? partitions, config: Object.fromEntries(texts) };
     return [name, found] as const;
   });
   const made = created.map((each) => {

@@ -57,7 +57,7 @@ fi
 ${untilNamed('"$host"')}
 exec $as mongod --config mongod.conf --dbpath db --keyFile key "$@"`;
 
-/** Puts the files of a backup where mongorestore looks for them, and lets it fill a server that nobody else reaches. */
+/** Puts the files of a backup where mongorestore looks for them, and lets it fill a server that nobody else reaches. That gets the arguments. */
 export const restore = `set -eu
 umask 077
 ${fitNode}
@@ -69,10 +69,13 @@ ln backup/oplog.bson ${restoredFolder}/dump
 for file in backup/*.*.*; do
   name=\${file#backup/}
   mkdir -p "${restoredFolder}/dump/\${name%%.*}"
-  ln "$file" "${restoredFolder}/dump/\${name%%.*}/\${name#*.}"
+  own=\${name#*.}
+  # It knows a shortened name by this mark, and by a length of 238.
+  case $own in %24*) own=$(printf %238s "\${own%%.*}" | tr ' ' x).\${own#*.} ;; esac
+  ln "$file" "${restoredFolder}/dump/\${name%%.*}/$own"
 done
 socket=$PWD/${restoredFolder}/only.sock
-mongod --dbpath ${restoredFolder} --bind_ip "$socket" --fork --logpath ${restoredFolder}/log >/dev/null ||
+mongod --dbpath ${restoredFolder} --bind_ip "$socket" --fork --logpath ${restoredFolder}/log "$@" >/dev/null ||
   { tail -n 3 ${restoredFolder}/log; exit 1; }
 mongorestore --uri "mongodb://$(printf %s "$socket" | sed 's|/|%2F|g')" --quiet --oplogReplay --bypassDocumentValidation --dir ${restoredFolder}/dump
 mongod --dbpath ${restoredFolder} --shutdown >/dev/null

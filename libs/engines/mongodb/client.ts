@@ -69,6 +69,14 @@ const notInitialized = 94;
 const noConfig = 93;
 const unknownFeatures = 258;
 
+const authenticationFailed = 18;
+
+function codeOf(number: number | undefined) {
+  if (number === undefined) return 'MONGODB_UNREACHABLE';
+  if (number === authenticationFailed) return 'MONGODB_LOGIN_REFUSED';
+  return busy.has(number) ? 'MONGODB_BUSY' : 'MONGODB_REFUSED';
+}
+
 const states: Record<number, MemberState> = { 1: 'primary', 2: 'secondary', 10: 'apart' };
 
 interface Hello {
@@ -79,7 +87,7 @@ interface Hello {
 interface Config {
   version: number;
   term?: number;
-  members: { _id: number; host: string; votes: number }[];
+  members: { _id: number; host: string; votes: number; priority?: number }[];
 }
 
 interface Status {
@@ -111,11 +119,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
     } catch (error) {
       signal.throwIfAborted();
       const code = error instanceof MongoServerError ? Number(error.code) : undefined;
-      throw mongoError(
-        code === undefined ? 'MONGODB_UNREACHABLE' : busy.has(code) ? 'MONGODB_BUSY' : 'MONGODB_REFUSED',
-        `${ip}: ${messageOf(error)}`,
-        { code },
-      );
+      throw mongoError(codeOf(code), `${ip}: ${messageOf(error)}`, { code });
     }
   }
 
@@ -171,9 +175,13 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
           .filter(({ votes }) => votes > 0 === isVoter)
           .map(({ host }) => nameOf(host))
           .sort();
+      const passive = config.members
+        .filter(({ votes, priority }) => votes > 0 && priority === 0)
+        .map(({ host }) => nameOf(host));
       const set: SetFact = {
         ...{ term: config.term ?? -1, version: config.version },
         ...{ voters: namesOf(true), others: namesOf(false) },
+        ...(passive.length > 0 && { passive: passive.sort() }),
       };
       return {
         ...{ state, set, features: targetVersion === undefined ? version : '' },

@@ -22,6 +22,7 @@ interface Server {
 /** All documents of a secondary that has what was confirmed by now, and what was written while they were read. */
 export const copying: Copying = {
   smallest: { members: 1 },
+  isUnpacked: true,
 
   async copy(hosts, access) {
     const asked = await Promise.allSettled(

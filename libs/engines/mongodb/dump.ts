@@ -1,7 +1,8 @@
 import { Readable } from 'node:stream';
 import type { MongoClient, Timestamp } from 'mongodb';
 import type { Access, CopyPart } from '../../engine/copying.ts';
-import { messageOf } from '../../errors/catalogue.ts';
+import { digest } from '../../engine/digest.ts';
+import { messageOf, QuorateError } from '../../errors/catalogue.ts';
 import type { Names } from '../../members/backup/lasting.ts';
 import { tlsOptions } from './client.ts';
 import { driver } from './driver.ts';
@@ -119,23 +120,29 @@ export async function dumpOf(
         each.db('admin').collection<{ _id: string }>(collection).find(filter, { raw: true }),
       ),
     );
-    for (const name of names) {
+    for (const name of ['admin', ...names]) {
       const found = (await client.db(name).listCollections().toArray()) as unknown as Found[];
       for (const { name: collection, type, options } of found) {
-        // Those of time series are copied as what they are kept in.
-        if (collection.startsWith('system.') && !collection.startsWith('system.buckets.')) continue;
-        const hasData = type === 'collection';
-        const indexes = hasData ? await client.db(name).collection(collection).indexes() : [];
-        if (!collection.startsWith('system.buckets.'))
+        const isBuckets = collection.startsWith('system.buckets.');
+        // A time series has its indexes under its own name, and its data in buckets. `system.js` has stored functions.
+        if (collection.startsWith('system.') && !isBuckets && collection !== 'system.js') continue;
+        if (!isBuckets) {
+          const indexes = type === 'view' ? [] : await client.db(name).collection(collection).indexes();
           parts.push(
-            text(`${name}.${encodeURIComponent(collection)}.metadata.json`, {
+            text(`${stemOf(name, collection)}.metadata.json`, {
               options,
               indexes,
               collectionName: collection,
               type,
             }),
           );
-        if (hasData)
+        }
+        if (type === 'timeseries' && isLong(name, `system.buckets.${collection}`))
+          throw mongoError(
+            'MONGODB_REFUSED',
+            `mongorestore cannot restore a time series with so long a name: ${name}.${collection}`,
+          );
+        if (type === 'collection')
           parts.push(
             part(fileOf(name, collection), (each) =>
               each.db(name).collection(collection).find({}, { raw: true }),
@@ -147,14 +154,23 @@ export async function dumpOf(
     return { version: String(version), parts };
   } catch (error) {
     signal.throwIfAborted();
-    throw mongoError('MONGODB_UNREACHABLE', `${endpoint}: ${messageOf(error)}`);
+    throw error instanceof QuorateError
+      ? error
+      : mongoError('MONGODB_UNREACHABLE', `${endpoint}: ${messageOf(error)}`);
   } finally {
     await client.close();
   }
 }
 
-const fileOf = (database: string, collection: string): string =>
-  `${database}.${encodeURIComponent(collection)}.bson`;
+/** A file name has 255 bytes, with its endings. */
+const isLong = (database: string, collection: string): boolean =>
+  Buffer.byteLength(`${database}.${encodeURIComponent(collection)}`) > 230;
+
+/** Of a long name, mongorestore takes the collection's from its metadata, see `restore`. */
+const stemOf = (database: string, collection: string): string =>
+  `${database}.${isLong(database, collection) ? `%24${digest(collection)}` : encodeURIComponent(collection)}`;
+
+const fileOf = (database: string, collection: string): string => `${stemOf(database, collection)}.bson`;
 
 const logOf = (client: MongoClient) =>
   client.db('local').collection<{ ts: Timestamp; ns: string }>('oplog.rs');

@@ -12,6 +12,11 @@ const entries = {
     'the MongoDB server cannot do it yet',
     'Nothing: Quorate looks again, and tries it where it is still to be done.',
   ),
+  MONGODB_LOGIN_REFUSED: entry(
+    true,
+    'the MongoDB member refused the key of its replica set',
+    'Check that the Secret <name>-password is as Quorate made it.',
+  ),
   MONGODB_REFUSED: entry(
     false,
     'the MongoDB server refused the request',

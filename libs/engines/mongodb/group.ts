@@ -78,3 +78,7 @@ export const namesIn = (set: SetFact | undefined): string[] => (set ? [...set.vo
 /** Those that have a pod and do not serve, by name. */
 export const silentIn = (world: World): string[] =>
   world.pods.filter((pod) => !servesIn(world, pod)).map(({ name }) => name);
+
+/** The voters that can be elected. */
+export const electableIn = ({ set }: World): string[] =>
+  set?.voters.filter((name) => !set.passive?.includes(name)) ?? [];

@@ -2,13 +2,14 @@ import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replac
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import { majorityServes, type Survives } from '../../members/nodes/survival.ts';
 import type { Situation } from '../../members/world.ts';
-import type { World } from './group.ts';
+import { electableIn, type World } from './group.ts';
 import { handOver } from './plan-steps.ts';
 
 /** What a replica set needs when a node is lost or drained. Pure. */
 
 export const survives: Survives<World> = (world, lost) =>
-  majorityServes(world, lost, world.set?.voters ?? []);
+  majorityServes(world, lost, world.set?.voters ?? []) &&
+  electableIn(world).some((name) => !lost.includes(name));
 
 export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   const { primary, set } = world;
@@ -20,10 +21,10 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
 export const switchover: Situation<World> = {
   reason: 'Switchover',
   decide(world) {
-    const { primary, members, set } = world;
+    const { primary, members } = world;
     const because = whyLeaving(world, primary?.pod);
     const hasHeir = staying(world, members).some(
-      ({ name, said }) => said?.isCurrent && set?.voters.includes(name),
+      ({ name, said }) => said?.isCurrent && electableIn(world).includes(name),
     );
     if (!primary || !because || !hasHeir || !survives(world, [primary.name]) || primary.pod.deleting)
       return undefined;

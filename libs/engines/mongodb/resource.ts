@@ -3,7 +3,8 @@ import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { paused, preset, replaceAfter, storage } from '../../members/spec.ts';
+import { paused, preset, replaceAfter, repository, storage } from '../../members/spec.ts';
+import { wholeVersion } from '../../members/support.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
@@ -18,9 +19,12 @@ const reserved = /^(app|admin|config|local)$/;
 
 const fields = z.object({
   version: z
-    .string()
+    .string(wholeVersion(versions.mongodb))
     // Before 4.4.2 there is no command "hello".
-    .regex(/^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$/)
+    .regex(
+      /^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$/,
+      `${wholeVersion(versions.mongodb)}, from 4.4.2 on`,
+    )
     .default(versions.mongodb.default)
     .describe('The version of MongoDB, e.g. "8.0.23": the tag of the image. The oldest is 4.4.2.'),
   featureCompatibilityVersion: z
@@ -30,7 +34,7 @@ const fields = z.object({
     .describe(
       'The version whose features the members use, e.g. "7.0". As long as it stays, you can go back to that version. If absent, it is raised as soon as all members run a newer one.',
     ),
-  image: z.string().min(1).default('docker.io/library/mongo').describe('The image without its tag.'),
+  image: repository.default('docker.io/library/mongo').describe('The image without its tag.'),
   members: z
     .number()
     .int()

@@ -8,7 +8,7 @@ import { begin, dataFolder, restore, tlsFolder } from './begin.ts';
 import { clientPort, setName } from './ports.ts';
 import { type MongodbSpec, mongodbResource, mostMembers } from './resource.ts';
 import type { MongodbSaid } from './said.ts';
-import { configText, withSetting } from './settings.ts';
+import { configText, layoutFlags, withSetting } from './settings.ts';
 import { tie } from './tie.ts';
 import { canTurn, modeIn } from './tls.ts';
 
@@ -54,7 +54,12 @@ function template(spec: MongodbSpec): Template {
   };
 }
 
-function process({ cluster, number, template: { tls } }: NewMember<MongodbSpec, unknown>): MemberProcess {
+function process({
+  cluster,
+  number,
+  spec,
+  template: { tls },
+}: NewMember<MongodbSpec, unknown>): MemberProcess {
   const key = { secretKeyRef: { name: passwordSecretName(cluster.name), key: 'members' } };
   return {
     command: [
@@ -64,7 +69,7 @@ function process({ cluster, number, template: { tls } }: NewMember<MongodbSpec, 
     variables: [{ name: 'KEY', valueFrom: key }],
     dataFolder,
     ...(tls?.clients && { secrets: { [tlsFolder]: tls.clients.files.secret } }),
-    restore: ['sh', '-c', restore],
+    restore: ['sh', '-c', restore, 'restore', ...layoutFlags(spec.config)],
     readinessProbe: { tcpSocket: { port: clientPort }, periodSeconds: 1, timeoutSeconds: 3 },
     // However long it takes to replay its journal.
     startupProbe: {

@@ -8,7 +8,7 @@ import {
   predecessorLeft,
 } from '../../members/situations/birth.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
-import { configTaken } from '../../members/situations/config.ts';
+import { configCorrected, configTaken } from '../../members/situations/config.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { waiting } from '../../members/situations/order.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
@@ -97,6 +97,7 @@ const runbook: Situation<World>[] = [
     versionOfFirstCorrected,
     imageCorrected,
     specCorrected,
+    configCorrected,
   ],
   ...[claimOfNewcomerMissing, podFinished, allApart, forming],
   ...standing([returning, majorityLost, electing, memberGone, passwordSet, correctingDown, versionProven]),

@@ -45,6 +45,8 @@ export interface SetFact {
   /** The names of those that vote, and of those that do not, or not yet. */
   voters: string[];
   others: string[];
+  /** Voters that a person has given priority 0. They are never elected. */
+  passive?: string[];
 }
 
 /** More cannot vote in MongoDB. */

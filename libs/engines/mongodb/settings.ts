@@ -55,3 +55,12 @@ export function withSetting(text: string, section: string, more: Settings): stri
   const changed = { ...settings, [section]: { ...(settings[section] as Settings | undefined), ...more } };
   return [sortedJson(changed), ...rest].join('\n');
 }
+
+/** What a server must be told that makes the data files: another one does not start with them otherwise. */
+export const layoutFlags = (settings: Settings = {}): string[] =>
+  pathsOf(settings).some(
+    ([path, value]) =>
+      path.join('.') === 'storage.wiredTiger.engineConfig.directoryForIndexes' && String(value) === 'true',
+  )
+    ? ['--wiredTigerDirectoryForIndexes']
+    : [];

@@ -4,6 +4,9 @@ import { defaults } from './settings.ts';
 
 export const clientPort = 3306;
 
+/** For Quorate, when clients have taken all connections. */
+export const adminPort = 33_062;
+
 /** Where a member keeps all that it has. */
 export const dataFolder = '/data';
 
@@ -23,6 +26,11 @@ export const restoredFolder = 'restored';
 /** Where the Secret with certificates is, if the spec names one. */
 export const tlsFolder = '/tls';
 
+/** Makes Quorate's account, or puts it back as it was. For a shell that has the password. */
+export const restoreAccount = `CREATE USER IF NOT EXISTS ${membersUser}@'%' IDENTIFIED BY '$MEMBERS_PASSWORD';
+ALTER USER ${membersUser}@'%' IDENTIFIED BY '$MEMBERS_PASSWORD' PASSWORD EXPIRE NEVER ACCOUNT UNLOCK;
+GRANT ALL ON *.* TO ${membersUser}@'%' WITH GRANT OPTION;`;
+
 const defaultLines = Object.entries(defaults).map(([name, value]) => `${name}=${value}`);
 
 /**
@@ -38,7 +46,7 @@ if [ "$(id -u)" = 0 ]; then
   if id mysql >/dev/null 2>&1 && chown mysql . 2>/dev/null; then user=mysql; fi
 fi
 owned() { [ "$user" != mysql ] || [ "$(stat -c %U "$1")" = mysql ] || chown -R mysql "$1"; }
-quoted() { printf %s "$1" | sed -e 's/\\/\\\\/g' -e "s/'/''/g"; }
+quoted() { printf %s "$1" | sed -z -e 's/\\/\\\\/g' -e "s/'/''/g" -e 's/\n/\\n/g'; }
 
 cat >${clientFile} <<CONF
 [client]
@@ -58,6 +66,8 @@ socket=${dataFolder}/mysqld.sock
 pid_file=${dataFolder}/mysqld.pid
 port=${clientPort}
 bind_address=0.0.0.0
+admin_address=$POD_IP
+admin_port=${adminPort}
 mysqlx=OFF
 secure_file_priv=NULL
 server_id=$1
@@ -109,13 +119,15 @@ if [ "$(printf '%s\n' "$own" "$newest" | sort -V | tail -n 1)" != "$own" ]; then
 fi
 
 # Its data may be that of a deleted cluster of this name, which had other passwords. While clients change theirs, it takes both.
-other=$(printenv NEXT_PASSWORD PREVIOUS_PASSWORD || :)
+other=${'$'}{NEXT_PASSWORD-}${'$'}{PREVIOUS_PASSWORD-}
+# Earlier releases dropped a line break at its end, and clients may rely on that.
+[ -n "$other" ] || [ "$PASSWORD" = "$(printf %s "$PASSWORD")" ] || other=$(printf %s "$PASSWORD")
 cat >passwords.sql <<SQL
 SET SQL_LOG_BIN = 0;
 ALTER USER IF EXISTS root@'%' IDENTIFIED BY '$(quoted "$PASSWORD")';
 ALTER USER IF EXISTS root@'%' DISCARD OLD PASSWORD;
-$([ -z "$other" ] || echo "ALTER USER IF EXISTS root@'%' IDENTIFIED BY '$(quoted "$other")' RETAIN CURRENT PASSWORD;")
-ALTER USER ${membersUser}@'%' IDENTIFIED BY '$MEMBERS_PASSWORD';
+$([ -z "$other" ] || printf %s "ALTER USER IF EXISTS root@'%' IDENTIFIED BY '$(quoted "$other")' RETAIN CURRENT PASSWORD;")
+${restoreAccount}
 SQL
 owned passwords.sql
 exec mysqld --defaults-file=${dataFolder}/my.cnf --init-file=${dataFolder}/passwords.sql`;
@@ -148,7 +160,7 @@ answers() {
   done
 }
 server --initialize-insecure
-server --log-bin=binlog --gtid-mode=ON --enforce-gtid-consistency=ON &
+server --log-bin=binlog --gtid-mode=ON --enforce-gtid-consistency=ON --loose-log-bin-trust-function-creators=ON &
 answers
 client <backup/${dumpName}
 client --execute 'FLUSH LOCAL PRIVILEGES; SHUTDOWN'
@@ -169,7 +181,10 @@ for file in backup/log/*; do
 done
 export MYSQL_PWD="$MEMBERS_PASSWORD"
 login=${membersUser}
-echo "SET SQL_LOG_BIN = 0; ALTER USER $login@'%' IDENTIFIED BY '$MYSQL_PWD';" >begin.sql
+cat >begin.sql <<SQL
+SET SQL_LOG_BIN = 0;
+${restoreAccount}
+SQL
 # Others copy all of its data anyhow, so what is replayed need not be in its own log as well.
 server --upgrade=FORCE --skip-log-bin --gtid-mode=ON --enforce-gtid-consistency=ON --relay-log=relay \\
   --relay-log-recovery=OFF --skip-replica-start --innodb-flush-log-at-trx-commit=0 --init-file="$PWD/begin.sql" &

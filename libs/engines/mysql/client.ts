@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ConnectionOptions, RowDataPacket, Connection as Session } from 'mysql2/promise';
+import type { RowDataPacket, Connection as Session } from 'mysql2/promise';
 import { behindBy } from '../../engine/behind.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import { noAccess } from '../../members/access.ts';
@@ -8,12 +8,13 @@ import type { Connection } from '../../members/engine.ts';
 import type { Passwords } from '../../members/password.ts';
 import type { AccessKeeper } from '../../members/steps/access.ts';
 import { accessKeeper, keptDatabases, keptUsers } from './access.ts';
-import { clientPort, membersUser } from './begin.ts';
+import { membersUser } from './begin.ts';
 import { createConnection } from './driver.ts';
 import { isMysqlError, mysqlError } from './errors.ts';
 import { areEventsLate, takeEvents } from './events.ts';
 import { countOf } from './gtids.ts';
 import type { Peer, ServerFact } from './said.ts';
+import { codeOf, openSession, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';
 import type { SettingsChange } from './settings.ts';
 
@@ -141,32 +142,6 @@ const mostReplayed = 10_000;
 /** How long transactions that run may hold up a handover, in seconds. Then they are rolled back. */
 const handoverSeconds = 3;
 
-/** Of MySQL's number for an error; what the connection says has none, or a negative one. */
-function codeOf(number = 0) {
-  // All that START and STOP GROUP_REPLICATION may say, e.g. that another one of them is under way.
-  if ((number >= 3092 && number <= 3097) || number === 3663) return 'MYSQL_NOT_MOVED';
-  // 1053: it is ending.
-  return number > 1000 && number !== 1053 ? 'MYSQL_REFUSED' : 'MYSQL_UNREACHABLE';
-}
-
-interface SessionWith {
-  host: string;
-  user?: string;
-  password: string | undefined;
-  timeoutMs?: number;
-}
-
-export const sessionWith = ({
-  host,
-  user = membersUser,
-  password = '',
-  timeoutMs = 5000,
-}: SessionWith): ConnectionOptions => ({
-  ...{ host, port: clientPort, user, password, connectTimeout: timeoutMs },
-  // Members make their own certificates, unless they are given some.
-  ssl: { rejectUnauthorized: false },
-});
-
 export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => {
   let session: Promise<Session> | undefined;
 
@@ -177,7 +152,7 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
   ): Promise<Row[]> {
     signal.throwIfAborted();
     try {
-      session ??= createConnection(sessionWith({ host, password, timeoutMs }));
+      session ??= openSession(sessionWith({ host, password, timeoutMs }));
       const [rows] = await (await session).query<RowDataPacket[]>({ sql, values, timeout });
       return rows as unknown as Row[];
     } catch (error) {

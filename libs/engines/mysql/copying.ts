@@ -5,12 +5,13 @@ import type { Access, Copy, Copying } from '../../engine/copying.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import { countLasting } from '../../members/backup/lasting.ts';
 import { dumpName, restoredFolder } from './begin.ts';
-import { connectMysql, sessionWith } from './client.ts';
+import { connectMysql } from './client.ts';
 import { createConnection } from './driver.ts';
 import { checkDump, dumpAll, dumpDatabases, dumpingProgram, loadDatabases } from './dump-file.ts';
 import { mysqlError } from './errors.ts';
 import { log, presentFile } from './log.ts';
 import { isServing, type ServerFact } from './said.ts';
+import { sessionWith } from './session.ts';
 import { tablesOf } from './tables.ts';
 
 /** How long a server may take to say how it is, in milliseconds. */
@@ -30,6 +31,7 @@ interface Server {
 export const copying: Copying = {
   program: dumpingProgram,
   smallest: { members: 1 },
+  isUnpacked: true,
 
   async copy(hosts, access) {
     const { primary, replicas } = await servingOf(hosts, access);

@@ -8,6 +8,7 @@ import { outputOf, settingsFile } from '../../members/backup/program.ts';
 import { clientPort, membersUser } from './begin.ts';
 import { mysqlError } from './errors.ts';
 import { loadingProgram } from './requests/restore.ts';
+import { unlistedOf } from './unlisted.ts';
 
 /** What mysqldump writes, and how the client of MySQL loads it again. */
 
@@ -37,8 +38,13 @@ const dump = (host: string, access: Access, args: string[]): Readable =>
  * The users are in it, and which transactions it has: whoever begins with it lets others copy all of it, too. With the place in its log,
  * mysqldump flushes tables on this server alone.
  */
-export const dumpAll = (host: string, access: Access): Readable =>
-  dump(host, access, ['--all-databases', '--events', '--set-gtid-purged=ON', '--source-data=2']);
+export function dumpAll(host: string, access: Access): Readable {
+  async function* blocks() {
+    yield await unlistedOf(host, access);
+    yield* dump(host, access, ['--all-databases', '--events', '--set-gtid-purged=ON', '--source-data=2']);
+  }
+  return Readable.from(blocks(), { objectMode: false });
+}
 
 /** Whoever reads it hears of a failure. */
 const told = () => undefined;

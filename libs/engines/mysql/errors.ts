@@ -7,6 +7,12 @@ const entries = {
     'the MySQL server did not answer',
     'Check that the member runs and that its port can be reached; Quorate keeps trying.',
   ),
+  MYSQL_LOGIN_REFUSED: entry(
+    true,
+    "the MySQL server refused Quorate's login",
+    "Leave the account 'quorate' as it is. Each member puts it back when it starts.",
+  ),
+  MYSQL_TOO_BUSY: entry(true, 'the MySQL server has no connection left', 'Raise max_connections in my.cnf.'),
   MYSQL_REFUSED: entry(
     false,
     'the MySQL server refused the request',

@@ -4,7 +4,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { RowDataPacket, Connection as Session } from 'mysql2/promise';
 import type { Access, LogBlock, LogPlace, WrittenLog } from '../../engine/copying.ts';
 import { messageOf, QuorateError } from '../../errors/catalogue.ts';
-import { sessionWith } from './client.ts';
 import { createConnection } from './driver.ts';
 import { endLog } from './end-log.ts';
 import { mysqlError } from './errors.ts';
@@ -17,6 +16,7 @@ import {
   logMagic,
   tellsBefore,
 } from './log-events.ts';
+import { sessionWith } from './session.ts';
 
 /**
  * Follows the binary log of the primary as its replicas do. Each server has files of its own, and what they have in common is which

@@ -3,8 +3,9 @@ import type { ResourceDefinition } from '../../engine/contract.ts';
 import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { passedOn, podSpec } from '../../members/pod-spec.ts';
-import { keepAfterDelete, paused, preset, replaceAfter } from '../../members/spec.ts';
+import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec.ts';
 import { memberColumns, memberStatus } from '../../members/status.ts';
+import { wholeVersion } from '../../members/support.ts';
 import { partsOf } from '../../members/versions.ts';
 import { versions } from '../versions.ts';
 
@@ -41,15 +42,15 @@ const fields = z.looseObject({
     .default(3)
     .describe('How many servers there are. One takes writes. 3 survive the loss of one, 5 that of two.'),
   version: z
-    .string()
-    .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
+    .string(wholeVersion(versions.mysql))
+    .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.mysql))
     .refine(
       (version) => partsOf(version).major * 100 + partsOf(version).minor >= 804,
       'must be 8.4.0 or newer',
     )
     .default(versions.mysql.default)
     .describe('The version of MySQL, e.g. "8.4.2": the tag of the image.'),
-  repository: z.string().min(1).default('docker.io/library/mysql').describe('The image without its tag.'),
+  repository: repository.default('docker.io/library/mysql').describe('The image without its tag.'),
   imagePullSecret: z.array(passedOn).optional().describe('Secrets with which the image is pulled.'),
   baseServerId: z
     .number()

@@ -4,7 +4,7 @@ import { readinessBy } from '../../members/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { majorityOf } from '../../members/serving.ts';
 import { versions } from '../versions.ts';
-import { begin, clientFile, clientPort, dataFolder, restore, tlsFolder } from './begin.ts';
+import { begin, clientFile, clientPort, dataFolder, restore, restoreAccount, tlsFolder } from './begin.ts';
 import { type MysqlSpec, mostMembers, mysqlResource } from './resource.ts';
 import { hasMajority, isServing, type MysqlSaid } from './said.ts';
 import { takes } from './settings.ts';
@@ -31,6 +31,8 @@ export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
   role: (said) =>
     said.ok && isServing(said.value) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined,
   takes,
+  restoreLogin:
+    'each member restores the account when it starts. Restart them one after another: kubectl delete pod POD',
   process,
 };
 
@@ -88,6 +90,20 @@ const isStuck = `SELECT 'a commit hangs' FROM information_schema.processlist
 const asked = (question: string): string =>
   `timeout 4 mysql --defaults-file=${clientFile} --skip-column-names --execute "${question}"`;
 
+/**
+ * A server that has no connection left, or refuses the login, serves its clients all the same. The account is put back as root, which
+ * works on the primary alone, and is replicated.
+ */
+const readiness = `case $(${asked(isReady)} 2>&1) in
+  1 | *'ERROR 1040 '*) exit 0 ;;
+  *'ERROR 1045 '* | *'ERROR 1142 '* | *'ERROR 1862 '* | *'ERROR 3118 '*) ;;
+  *) exit 1 ;;
+esac
+MYSQL_PWD=$PASSWORD timeout 4 mysql --no-defaults --user=root --socket=${dataFolder}/mysqld.sock >/dev/null 2>&1 <<SQL
+${restoreAccount}
+SQL
+exit 0`;
+
 function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): MemberProcess {
   const secret = (name: string, key: string, optional = false) => ({
     name,
@@ -105,13 +121,14 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
       secret('PREVIOUS_PASSWORD', 'previous', true),
       secret('MEMBERS_PASSWORD', 'members'),
       { name: 'MY_CNF', ...settings },
+      { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
     ],
     dataFolder,
     restore: ['sh', '-c', restore],
     ...(spec.hostNetwork && { hasHostNetwork: true }),
     ...(spec.sslSecret && { secrets: { [tlsFolder]: spec.sslSecret.name } }),
     // One that is out of its group has old data, or none yet.
-    readinessProbe: readinessBy(`${asked(isReady)} | grep -qx 1`),
+    readinessProbe: readinessBy(readiness),
     // However long it takes to recover, or to bring its data to a newer version.
     startupProbe: {
       tcpSocket: { port: clientPort },

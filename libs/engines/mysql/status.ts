@@ -1,8 +1,9 @@
-import type { ClusterStatus } from '../../engine/contract.ts';
+import type { ClusterStatus, Condition } from '../../engine/contract.ts';
 import { condition, statusFor } from '../../members/status.ts';
 import { lowestVersion } from '../../members/versions.ts';
 import type { Decided } from '../../members/world.ts';
 import type { World } from './group.ts';
+import { mysqlSpec } from './resource.ts';
 
 /** The status of a cluster of MySQL: it serves while its group has a primary. Pure. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
@@ -23,5 +24,19 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   });
   // Users of Oracle's operator wait for this one.
   const isReady = condition('Ready', serves, ['Serving', sentence], [reason, decided.message]);
-  return { ...status, conditions: [isReady, ...status.conditions] };
+  return { ...status, conditions: [isReady, ...status.conditions, ...understood(world)] };
+}
+
+/** The CRD keeps any field, as that of Oracle's operator did. */
+function understood({ spec }: World): Condition[] {
+  const unknown = Object.keys(spec)
+    .filter((field) => !(field in mysqlSpec.shape))
+    .sort();
+  if (unknown.length === 0) return [];
+  const message =
+    `there is no such field, and it has no effect: ${unknown.map((field) => `spec.${field}`).join(', ')}`.slice(
+      0,
+      1000,
+    );
+  return [{ type: 'SpecUnderstood', status: 'False', reason: 'UnknownFields', message }];
 }

@@ -1,8 +1,8 @@
 import type { RowDataPacket } from 'mysql2/promise';
 import type { Access } from '../../engine/copying.ts';
 import type { Names } from '../../members/backup/lasting.ts';
-import { sessionWith } from './client.ts';
 import { createConnection } from './driver.ts';
+import { sessionWith } from './session.ts';
 
 /** How long a server may take to answer, in milliseconds. */
 const answerTimeoutMs = 5000;

@@ -2,18 +2,17 @@ import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { paused, preset, replaceAfter, storage } from '../../members/spec.ts';
+import { paused, preset, replaceAfter, repository, storage } from '../../members/spec.ts';
+import { wholeVersion } from '../../members/support.ts';
 import { versions } from '../versions.ts';
 
 export const natsSpec = z.object({
   version: z
-    .string()
-    .regex(/^[0-9]+\.[0-9]+\.[0-9]+$/)
+    .string(wholeVersion(versions.nats))
+    .regex(/^[0-9]+\.[0-9]+\.[0-9]+$/, wholeVersion(versions.nats))
     .default(versions.nats.default)
     .describe('The version of NATS, e.g. "2.14.5".'),
-  image: z
-    .string()
-    .min(1)
+  image: repository
     .default('docker.io/library/nats')
     .describe('The image without its tag. The tag is <version>-alpine: the start script needs a shell.'),
   members: z

@@ -1,12 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';
 import type { ClientConfig, Connection, Submittable } from 'pg';
-import type { Access } from '../../engine/copying.ts';
+import type { Access, CopyPart } from '../../engine/copying.ts';
 import { messageOf } from '../../errors/catalogue.ts';
 import { partsOf } from '../../members/versions.ts';
-import { tlsOptions } from './ask.ts';
-import { clientPort } from './begin.ts';
-import { driver } from './driver.ts';
+import { openClient, tlsOptions } from './ask.ts';
+import { backupName } from './begin.ts';
 import { postgresError } from './errors.ts';
 
 /** How long a server may take to let somebody in, in milliseconds. */
@@ -29,49 +28,71 @@ export function assertCanBackUp(version: string): void {
 }
 
 /**
- * All files of a server as one tar archive, with as much of its log as makes them whole, which it keeps for as long as that takes.
- * The stream fails where it is not whole.
+ * Begins a base backup, and answers its tar archives: `<oid>.tar` for each tablespace, and last the data folder with as much WAL as
+ * makes them whole. Read them in that order. One that is not whole fails.
  */
-export function baseBackupOf(host: string, { password, tls, signal }: Access): Readable {
-  const client = new (driver().Client)({
-    ...{ host, port: clientPort, user: 'postgres', password, connectionTimeoutMillis: connectTimeoutMs },
-    ...{ application_name: 'quorate-backup', replication: 'true' },
+export async function baseBackupOf(host: string, { password, tls, signal }: Access): Promise<CopyPart[]> {
+  const failure = (error: unknown) => postgresError('POSTGRES_UNREACHABLE', `${host}: ${messageOf(error)}`);
+  const config = {
+    host,
+    password,
+    connectionTimeoutMillis: connectTimeoutMs,
+    application_name: 'quorate-backup',
+    replication: 'true',
     ...tlsOptions(tls && { authority: tls.authority, name: host }),
-  } as ClientConfig);
-  const stream = new Readable({ highWaterMark: mostWaitingBytes, read: () => source?.resume() });
+  };
+  const client = await openClient(config as ClientConfig, signal).catch((error) =>
+    Promise.reject(failure(error)),
+  );
+  const { promise: listed, resolve, reject } = Promise.withResolvers<CopyPart[]>();
+  const archives: { name: string; stream: Readable }[] = [];
   let source: Connection['stream'] | undefined;
+  let [results, index, isWhole] = [0, -1, false];
   const end = () => void client.end().catch(() => undefined);
-  const fail = (error: unknown) =>
-    stream.destroy(postgresError('POSTGRES_UNREACHABLE', `${host}: ${messageOf(error)}`));
-  const abort = () => fail(signal.reason);
-  signal.addEventListener('abort', abort);
-  stream.on('close', () => {
-    signal.removeEventListener('abort', abort);
+  function fail(error: unknown): void {
+    if (isWhole) return;
+    reject(failure(error));
+    for (const { stream } of archives) stream.destroy(failure(error));
     end();
-  });
-  client.on('error', fail);
+  }
+  client.on('error', fail).once('end', () => fail('the connection has ended'));
 
-  let archives = 0;
   const query = {
     submit(connection: Connection) {
       source = connection.stream;
-      connection.query(`BASE_BACKUP (LABEL 'quorate', CHECKPOINT 'fast', WAL true, MANIFEST 'no')`);
+      connection.query(
+        `BASE_BACKUP (LABEL 'quorate', CHECKPOINT 'fast', WAL true, MANIFEST 'no', TABLESPACE_MAP true)`,
+      );
+    },
+    handleRowDescription: () => void results++,
+    // The second result has a row for each archive.
+    handleDataRow({ fields: [oid] }: { fields: (string | null)[] }) {
+      if (results !== 2) return;
+      const stream = new Readable({ highWaterMark: mostWaitingBytes, read: () => source?.resume() });
+      // Its reader may come later, and is told then.
+      stream
+        .on('error', () => undefined)
+        .once('close', () => stream.readableEnded || fail('nobody reads it'));
+      archives.push({ name: oid ? `${oid}.tar` : backupName, stream });
+    },
+    handleCommandComplete() {
+      if (results === 2) resolve(archives.map(({ name, stream }) => ({ name, open: () => stream })));
     },
     handleCopyData({ chunk }: { chunk: Buffer }) {
-      if (chunk[0] === messageTypes.archive) archives += 1;
-      if (archives > 1) fail(new Error('it has tablespaces of its own, and these are not copied'));
+      if (chunk[0] === messageTypes.archive) archives[index++]?.stream.push(null);
       // The next message may be written where this one is.
-      if (chunk[0] === messageTypes.data && !stream.push(Buffer.from(chunk.subarray(1)))) source?.pause();
+      if (chunk[0] === messageTypes.data && !archives[index]?.stream.push(Buffer.from(chunk.subarray(1))))
+        source?.pause();
     },
     handleError: fail,
-    handleReadyForQuery: () => void stream.push(null),
-    handleRowDescription: () => undefined,
-    handleDataRow: () => undefined,
-    handleCommandComplete: () => undefined,
+    handleReadyForQuery() {
+      isWhole = true;
+      archives[index]?.stream.push(null);
+      end();
+    },
   };
   client
-    .connect()
-    .then(() => client.query(`CREATE_REPLICATION_SLOT ${slotName()} TEMPORARY PHYSICAL RESERVE_WAL`))
+    .query(`CREATE_REPLICATION_SLOT ${slotName()} TEMPORARY PHYSICAL RESERVE_WAL`)
     .then(() => client.query(query as unknown as Submittable), fail);
-  return stream;
+  return listed;
 }

@@ -13,7 +13,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { begin, dataFolder } from './begin.ts';
+import { dataFolder } from './begin.ts';
+import { begin } from './entrypoint.ts';
 import { unpack } from './unpack.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-postgres-'));

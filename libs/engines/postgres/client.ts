@@ -3,6 +3,7 @@ import type { MemberOptions } from '../../members/credentials.ts';
 import type { Connection } from '../../members/engine.ts';
 import type { AccessKeeper } from '../../members/steps/access.ts';
 import { accessKeeper, verifierOf } from './access.ts';
+import { forAnyRole, ownRole, restoreRole } from './account.ts';
 import { askPostgres } from './ask.ts';
 import {
   accessFile,
@@ -19,7 +20,9 @@ import {
 } from './begin.ts';
 import { escapeLiteral } from './driver.ts';
 import { isPostgresError, postgresError } from './errors.ts';
+import { fileBytes } from './log-files.ts';
 import { factOf, isLogFile, isSettled, positionOf, question, type Said, timeline } from './question.ts';
+import { hasRoom } from './room.ts';
 import {
   bytesOf,
   type Confirming,
@@ -46,8 +49,10 @@ export interface PostgresServer extends Connection<ServerFact>, AccessKeeper, Su
   lead(position: Position, timeline: number, confirming: Confirming): Promise<boolean>;
   /** What keeps a replica that is there from copying this server, if anything: other writes, or missing ones. */
   lacksFor(position: Position): Promise<'diverged' | 'gone' | undefined>;
-  /** Lets it copy the member of that host, under its own name; with TLS alone, if so. */
-  follow(host: string, name: string, isSecured: boolean): Promise<void>;
+  /** Lets it copy the member of that host, under its own name; with TLS alone, if so. Answers whether that is a change. */
+  follow(host: string, name: string, isSecured: boolean): Promise<boolean>;
+  /** Lets Quorate's role log in and replicate. */
+  restoreAccount(): Promise<void>;
   /** Changes who confirms its writes. Answers whether enough of these have all that was written before. */
   confirmBy(confirming: Confirming): Promise<boolean>;
   /** Its next start, which may be now, makes its data that of the primary. */
@@ -122,6 +127,11 @@ export const connectPostgres: Connect = (ip, options) => {
     `COPY (SELECT line FROM unnest(string_to_array(${escapeLiteral(text)}, E'\\n')) AS line WHERE line <> '')
       TO ${escapeLiteral(file)} (FORMAT csv, DELIMITER E'\\x01', QUOTE E'\\x02')`;
 
+  async function reloadAccess(settings: string): Promise<void> {
+    await ask(write(accessFile, accessRules(settings.includes(onlyTlsLine) ? 'hostssl' : 'host')));
+    await ask('SELECT pg_reload_conf()');
+  }
+
   /** Answers whether writes are confirmed so, and no other way. */
   async function tellConfirming(confirming: Confirming): Promise<boolean> {
     const text = formatConfirming(confirming);
@@ -153,7 +163,11 @@ export const connectPostgres: Connect = (ip, options) => {
   const server: PostgresServer = {
     async look() {
       const said = factOf(await askOne<Said>(`(${question})`));
-      if (!said.isPrimary) return said;
+      // Its server runs on when the volume is full. Only its WAL receiver fails, again and again.
+      if (!said.isPrimary)
+        return said.follows && !said.isLinked && !(await hasRoom(ask, 2 * fileBytes))
+          ? { ...said, lacksRoom: true }
+          : said;
       // Only one database can be asked at a time, so nobody is asked in vain.
       if (said.obstacles) return { ...said, obstacles: await obstaclesOf(ask) };
       return said.uncopied === undefined ? said : { ...said, uncopied: await uncopiedOf(ask) };
@@ -213,14 +227,26 @@ export const connectPostgres: Connect = (ip, options) => {
       return own?.has ? undefined : 'gone';
     },
 
-    follow: (host, name, isSecured) =>
-      set({
-        primary_conninfo: [
-          ...[`host=${host}`, `port=${clientPort}`, 'user=postgres', `passfile=${passwordFile}`],
-          ...[`application_name=${name}`, 'connect_timeout=5'],
-          ...(isSecured ? [onlyTlsOptions] : []),
-        ].join(' '),
-      }),
+    async follow(host, name, isSecured) {
+      const conninfo = [
+        `host=${host} port=${clientPort} user=${ownRole} passfile=${passwordFile} application_name=${name} connect_timeout=5`,
+        ...(isSecured ? [onlyTlsOptions] : []),
+      ].join(' ');
+      if ((await askOne<string>(`current_setting('primary_conninfo')`)) === conninfo) return false;
+      await set({ primary_conninfo: conninfo });
+      return true;
+    },
+
+    async restoreAccount() {
+      // The replicas may need the role before they can confirm anything.
+      if (!(await askOne<boolean>('pg_is_in_recovery()')))
+        await ask(
+          `SET synchronous_commit = local; ${restoreRole(escapeLiteral(verifierOf(options.password ?? '')))}`,
+        );
+      await reloadAccess(await askOne<string>(`pg_read_file(${escapeLiteral(settingsFile)})`));
+      // The server's environment has the password, so it is in no statement.
+      await ask(`COPY (SELECT 1) TO PROGRAM 'echo "${forAnyRole}$MEMBERS_PASSWORD" >${passwordFile}'`);
+    },
 
     async confirmBy(confirming) {
       const { count, names } = confirming;
@@ -256,8 +282,7 @@ export const connectPostgres: Connect = (ip, options) => {
         await ask(write(settingsFile, before));
         throw postgresError('POSTGRES_REFUSED', `${ip}: ${refused.name ?? 'settings'}: ${refused.error}`);
       }
-      await ask(write(accessFile, accessRules(text.includes(onlyTlsLine) ? 'hostssl' : 'host')));
-      await ask('SELECT pg_reload_conf()');
+      await reloadAccess(text);
       if (clientPassword === undefined || (await askOne<boolean>('pg_is_in_recovery()'))) return;
       await ask(`ALTER ROLE app PASSWORD ${escapeLiteral(verifierOf(clientPassword))}`);
     },

@@ -8,7 +8,7 @@ import { countLasting } from '../../members/backup/lasting.ts';
 import type { MemberOptions } from '../../members/credentials.ts';
 import { askPostgres } from './ask.ts';
 import { assertCanBackUp, baseBackupOf } from './base-backup.ts';
-import { backupName, restoredFile, restoredFolder } from './begin.ts';
+import { restoredFile, restoredFolder } from './begin.ts';
 import { connectPostgres, type PostgresServer } from './client.ts';
 import { postgresError } from './errors.ts';
 import { log } from './log.ts';
@@ -30,6 +30,7 @@ interface Server {
 /** All files of a replica that has what was confirmed by now; or of the primary, where there is none. */
 export const copying: Copying = {
   smallest: { members: 1 },
+  isUnpacked: true,
 
   async copy(hosts, access) {
     const servers = await askAll(hosts, access);
@@ -67,12 +68,8 @@ const nameOf = (host: string): string => host.split('.')[0] ?? host;
 
 async function copyOf({ host, said }: Server, access: Access) {
   assertCanBackUp(said.version);
-  return {
-    version: said.version,
-    from: nameOf(host),
-    parts: [{ name: backupName, open: () => baseBackupOf(host, access) }],
-    ...(await countLasting(() => tablesOf(askPostgres(host, optionsFor(host, access))))),
-  };
+  const counting = await countLasting(() => tablesOf(askPostgres(host, optionsFor(host, access))));
+  return { version: said.version, from: nameOf(host), parts: await baseBackupOf(host, access), ...counting };
 }
 
 async function askAll(hosts: string[], access: Access): Promise<Server[]> {

@@ -191,9 +191,12 @@ export function postgresLikeness({
       async follow(host, _name, isSecured) {
         const server = await at();
         const [follows = null] = host.split('.');
+        const isChange = server.data.follows !== follows || server.data.isSecured !== isSecured;
         if (server.data.follows !== follows) Object.assign(server, { isLinked: false });
         Object.assign(server.data, { follows, isSecured });
+        return isChange;
       },
+      restoreAccount: async () => void (await at()),
       async confirmBy(confirming) {
         const server = await at();
         server.data.confirming = confirming;

@@ -3,9 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client, Connection, QueryConfig, Submittable } from 'pg';
 import type { Access, LogBlock, LogPlace, WrittenLog } from '../../engine/copying.ts';
 import { messageOf, QuorateError } from '../../errors/catalogue.ts';
-import { tlsOptions } from './ask.ts';
-import { clientPort } from './begin.ts';
-import { driver } from './driver.ts';
+import { openClient, tlsOptions } from './ask.ts';
 import { postgresError } from './errors.ts';
 import {
   digits,
@@ -51,16 +49,16 @@ const reached = `SELECT pg_current_wal_flush_lsn() AS location, pg_walfile_name(
 
 export const log: WrittenLog = {
   async *follow(host, last, access) {
-    const source = clientOf(host, access, { replication: 'true' });
-    const writer = clientOf(host, access, { database: 'postgres', query_timeout: answerTimeoutMs });
-    const end = () => {
-      for (const client of [source, writer]) void client.end().catch(() => undefined);
-    };
-    access.signal.addEventListener('abort', end);
-    // A server that is to end waits until who follows it has all, however long that takes. This connection it ends before.
-    writer.once('end', end);
+    const ended = new AbortController();
+    const end = () => ended.abort();
+    const own = { ...access, signal: AbortSignal.any([access.signal, ended.signal]) };
     try {
-      await Promise.all([source.connect(), writer.connect()]);
+      const [source, writer] = await Promise.all([
+        clientOf(host, own, { replication: 'true' }),
+        clientOf(host, own, { database: 'postgres', query_timeout: answerTimeoutMs }),
+      ]);
+      // A server that is to end waits until who follows it has all, however long that takes. This connection it ends before.
+      writer.once('end', end);
       const { place, isCurrent, history } = await nextPlace(source, last);
       if (history) yield { file: historyOf(place.timeline), offset: 0, data: history };
       yield* blocksFrom(place, source, isCurrent ? writer : undefined);
@@ -72,23 +70,23 @@ export const log: WrittenLog = {
       const isGone = (error as { code?: string }).code === '58P01';
       throw isGone ? new QuorateError('LOG_INTERRUPTED', why) : postgresError('POSTGRES_UNREACHABLE', why);
     } finally {
-      access.signal.removeEventListener('abort', end);
       end();
     }
   },
 };
 
-function clientOf(host: string, { password, tls }: Access, more: object): Client {
-  const client = new (driver().Client)({
-    ...{ host, port: clientPort, user: 'postgres', password, application_name: logReader },
-    connectionTimeoutMillis: answerTimeoutMs,
-    ...tlsOptions(tls && { authority: tls.authority, name: host }),
-    ...more,
-  });
-  // A lost connection ends what is asked on it, too.
-  client.on('error', () => undefined);
-  return client;
-}
+const clientOf = (host: string, { password, tls, signal }: Access, more: object): Promise<Client> =>
+  openClient(
+    {
+      host,
+      password,
+      application_name: logReader,
+      connectionTimeoutMillis: answerTimeoutMs,
+      ...tlsOptions(tls && { authority: tls.authority, name: host }),
+      ...more,
+    },
+    signal,
+  );
 
 /** Where it goes on, by what the server knows of its promotions. `history`: of the one that comes next there. */
 async function nextPlace(source: Client, last: LogPlace | undefined) {

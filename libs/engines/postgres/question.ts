@@ -1,7 +1,8 @@
 import { behindByName } from '../../engine/behind.ts';
 import { noAccess } from '../../members/access.ts';
 import { keptDatabases, keptUsers } from './access.ts';
-import { onlyTlsOptions, settingsFile } from './begin.ts';
+import { forAnyRole, ownRole } from './account.ts';
+import { onlyTlsOptions, passwordFile, settingsFile } from './begin.ts';
 import { logReader } from './log-files.ts';
 import { bytesOf, nobody, type Position, readConfirming, type ServerFact } from './said.ts';
 import { upgradeLine, upgradeName } from './upgrade.ts';
@@ -48,6 +49,10 @@ export const question = `SELECT json_build_object(
   'databases', ${keptDatabases},
   'isGiving', position('${upgradeLine}' IN pg_read_file('${settingsFile}')) > 0,
   'isGetting', EXISTS (SELECT FROM pg_subscription WHERE starts_with(subname, '${upgradeName}')),
+  'lacksAccount', NOT starts_with(pg_read_file('${passwordFile}'), '${forAnyRole}')
+    OR current_user <> '${ownRole}' AND NOT pg_is_in_recovery(),
+  'slots', (SELECT json_agg(slot_name ORDER BY slot_name) FROM pg_replication_slots
+    WHERE slot_type = 'logical' AND NOT temporary AND slot_name !~ '^(${upgradeName}|pg_[0-9]+_sync_)'),
   'restartFor', (SELECT json_agg(name) FROM pg_settings WHERE pending_restart)
 ) AS said`;
 
@@ -64,7 +69,11 @@ export interface Said
     | 'restartFor'
     | 'obstacles'
     | 'uncopied'
+    | 'lacksAccount'
+    | 'slots'
   > {
+  lacksAccount: boolean;
+  slots: string[] | null;
   isGiving: boolean;
   isGetting: boolean;
   conninfo: string;
@@ -79,7 +88,7 @@ export interface Said
 
 export function factOf(answer: Said): ServerFact {
   const { conninfo, position, confirming, copies, users, databases, restartFor, ...rest } = answer;
-  const { isGiving, isGetting, lagSeconds, ...said } = rest;
+  const { isGiving, isGetting, lagSeconds, lacksAccount, slots, ...said } = rest;
   const { isPrimary } = said;
   const behind = behindByName(Object.entries(lagSeconds ?? {}), 'seconds');
   return {
@@ -92,6 +101,8 @@ export function factOf(answer: Said): ServerFact {
     ...(behind && { behind }),
     access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
     restartFor: (restartFor ?? []).toSorted(),
+    ...(lacksAccount && { lacksAccount }),
+    ...(isPrimary && slots && { slots }),
     // What exactly, each database says itself.
     ...(isPrimary && isGiving && { obstacles: [] }),
     ...(isPrimary && isGetting && { uncopied: 0 }),

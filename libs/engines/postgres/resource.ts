@@ -3,7 +3,8 @@ import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, replaceAfter, storage } from '../../members/spec.ts';
+import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec.ts';
+import { wholeVersion } from '../../members/support.ts';
 import { tls } from '../../members/tls.ts';
 import { partsOf } from '../../members/versions.ts';
 import { versions } from '../versions.ts';
@@ -21,11 +22,11 @@ const officialImage = 'docker.io/library/postgres';
 
 const fields = z.object({
   version: z
-    .string()
-    .regex(/^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
+    .string(wholeVersion(versions.postgres))
+    .regex(/^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.postgres))
     .default(versions.postgres.default)
     .describe('The version of PostgreSQL, e.g. "17.12": the tag of the image.'),
-  image: z.string().min(1).default(officialImage).describe('The image without its tag.'),
+  image: repository.default(officialImage).describe('The image without its tag.'),
   members: z
     .number()
     .int()

@@ -1,26 +1,17 @@
 import { roleServiceName } from '../../members/names.ts';
 import { passwordSecretName } from '../../members/password.ts';
-import { readinessBy } from '../../members/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { versions } from '../versions.ts';
-import {
-  anewFile,
-  asPostgres,
-  begin,
-  clientPort,
-  dataFolder,
-  isUpToDate,
-  passwordFile,
-  programs,
-  tlsFolder,
-} from './begin.ts';
+import { ownRole } from './account.ts';
+import { clientPort, dataFolder, passwordFile, tlsFolder } from './begin.ts';
+import { asPostgres, begin } from './entrypoint.ts';
+import { livenessProbe, readinessProbe } from './probes.ts';
 import { mostMembers, type PostgresSpec, postgresResource } from './resource.ts';
 import type { PostgresSaid } from './said.ts';
 import { configText } from './settings.ts';
 import { tie } from './tie.ts';
 import { unpack } from './unpack.ts';
-import { upgradeName } from './upgrade.ts';
 
 /** What clients look for: the label of the members, and the ends of their services' names. */
 export const roles = { primary: 'primary', replica: 'replica' };
@@ -46,6 +37,8 @@ export const postgresRules: Rules<PostgresSpec, PostgresSaid, Start> = {
   serves: (said) => isMember(said) && (said.value.isPrimary || said.value.isLinked),
   tie,
   role: (said) => (isMember(said) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined),
+  lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
+  restoreLogin: `let the role postgres log in on the primary, and its readiness probe restores the role ${ownRole}. As any superuser: ALTER ROLE postgres LOGIN`,
   // Each server says itself what it takes with its next start only.
   takes: () => true,
   process,
@@ -74,12 +67,6 @@ function template(spec: PostgresSpec): Template {
   };
 }
 
-/** One that still gets its data from a server of another major version is nobody's yet. */
-const isReady = `psql --no-psqlrc --tuples-only --no-align --command "SELECT (${isUpToDate}) AND
-  NOT EXISTS (SELECT FROM pg_subscription WHERE subname LIKE '${upgradeName}%')" | grep -qx t`;
-
-const withPrograms = (script: string): string[] => ['sh', '-c', `${programs}; ${script}`];
-
 function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, Start>): MemberProcess {
   const secret = (name: string, key: string) => ({
     name,
@@ -100,18 +87,13 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     restore: ['sh', '-c', unpack],
-    // A replica that copies nobody has old data.
-    readinessProbe: readinessBy(`${programs}; ${isReady}`),
+    readinessProbe,
     // However long it takes to copy the data, or to replay it.
     startupProbe: {
       tcpSocket: { port: clientPort },
       ...{ periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
     },
-    // One that gets the data of the primary does not listen meanwhile; 2: nobody answers.
-    livenessProbe: {
-      exec: { command: withPrograms(`[ -e ${anewFile} ] || pg_isready --quiet || [ $? != 2 ]`) },
-      ...{ periodSeconds: 30, timeoutSeconds: 10, failureThreshold: 2 },
-    },
+    livenessProbe,
     // It writes all that it has in memory before it ends.
     endsWithinSeconds: 120,
   };

@@ -33,10 +33,10 @@ import type { PostgresSpec } from './resource.ts';
 import { postgresRules, roles } from './rules.ts';
 import { nobodyEver, type PostgresSaid } from './said.ts';
 import { configText, loweredLimits, patience } from './settings.ts';
-import { confirming, deposed, joining, unready } from './situations/copying.ts';
+import { accountMissing, confirming, deposed, joining, unready } from './situations/copying.ts';
 import { forming, growing, notBegun, returning, settingsTaken } from './situations/forming.ts';
 import { goingBack, versionRefused } from './situations/going-back.ts';
-import { leaderOutdated, takingOver } from './situations/leading.ts';
+import { handingOver, leaderOutdated, takingOver } from './situations/leading.ts';
 import { leaving, limitsKept, rolling } from './situations/rolling.ts';
 import {
   formerLeaving,
@@ -94,7 +94,9 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
  * Who takes over is decided before anything is done for members that are away: a pod may be refused for hours. But where all else
  * is done, one of them may be what is waited for.
  */
-const lost = meanwhile<World>(takingOver, returning, settingsTaken, correctingDown);
+const promoting = [handingOver, takingOver].map((first) =>
+  meanwhile<World>(first, returning, settingsTaken, correctingDown),
+);
 
 const usersChanged = accessChanged<World>(({ primary }) =>
   isLeading(primary)
@@ -139,7 +141,7 @@ const runbook: Situation<World>[] = [
   ],
   ...[podFinished, forming],
   ...kept([allLost, released, formerLeaving, succeeding]),
-  ...kept([leaderOutdated, lost, deposed, joining, confirming, switchover]),
+  ...kept([leaderOutdated, ...promoting, accountMissing, deposed, joining, confirming, switchover]),
   ...kept([
     returning,
     correctingDown,

@@ -46,6 +46,12 @@ export interface ServerFact {
   isAwaited: boolean;
   /** Of a primary: the users and databases that it was told to have. */
   access: AccessFact;
+  /** Its pod is of an earlier release, and does not let Quorate's role in yet. Or a primary lacks that role. */
+  lacksAccount?: true;
+  /** Of a replica that does not stream: its volume has no room for another WAL segment. */
+  lacksRoom?: true;
+  /** Of a primary: the logical replication slots of users. */
+  slots?: string[];
   /** Settings that it takes with its next start only. */
   restartFor: string[];
   /** Of a primary that is to give its data to another major version: what is in the way. */

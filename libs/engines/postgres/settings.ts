@@ -22,9 +22,10 @@ const lastingCommits = ['on', 'remote_apply', 'true'];
 
 export const checkSettings = refuseSettings(problemOf);
 
-function problemOf(name: string, value: unknown): string | undefined {
+function problemOf(spelt: string, value: unknown): string | undefined {
+  const name = spelt.toLowerCase();
   if (own.has(name) || /^(recovery_target|ssl)/.test(name)) return 'Quorate sets this itself: remove it';
-  if (!/^[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)?$/.test(name)) return 'is no setting of PostgreSQL';
+  if (!/^[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)*$/.test(name)) return 'is no setting of PostgreSQL';
   if (name === 'synchronous_commit' && !lastingCommits.includes(String(value)))
     return 'must be on or remote_apply, or confirmed writes could be lost; a session may set less for itself';
   if (name === 'wal_level' && value !== 'replica' && value !== 'logical') return 'must be replica or logical';
@@ -72,9 +73,9 @@ const smallestMib = (sizes: readonly string[]): number =>
 export const longestWait = (sizes: readonly string[]): string =>
   `${Math.max(leastKeptMib, Math.floor(smallestMib(sizes) / 4))}MB`;
 
-/** As postgresql.conf has them. */
+/** As postgresql.conf has them. It ignores the case of names, and reads a backslash as an escape. */
 export const configText = (settings: Settings = {}): string =>
   Object.entries(settings)
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, value]) => `${name} = '${String(value).replaceAll("'", "''")}'\n`)
+    .map(([name, value]) => `${name.toLowerCase()} = '${String(value).replace(/['\\]/g, '$&$&')}'\n`)
     .join('');

@@ -1,4 +1,4 @@
-import type { ClusterStatus } from '../../engine/contract.ts';
+import type { ClusterStatus, Condition } from '../../engine/contract.ts';
 import { statusFor } from '../../members/status.ts';
 import { lowestVersion } from '../../members/versions.ts';
 import type { Decided } from '../../members/world.ts';
@@ -13,7 +13,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     .map(({ name }) => name);
   const lowest = lowestVersion(pods.flatMap(({ version }) => version || [])) ?? template.version;
   const formed = notes?.formed === true;
-  return statusFor(world, reason, decided, {
+  const status = statusFor(world, reason, decided, {
     // One that does not answer us may well serve.
     serves: formed && (isLeading(primary) || replicas.some(({ said }) => said?.isLinked)),
     sentence: 'the primary takes writes',
@@ -23,4 +23,13 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     targetVersion: formed && lowest !== askedVersion ? askedVersion : undefined,
     advice: 'They are changed one after another.',
   });
+  return { ...status, conditions: [...status.conditions, ...slotsAtRisk(world)] };
+}
+
+/** PostgreSQL does not replicate logical slots unless each replica has a physical one, and these have none. */
+function slotsAtRisk({ primary, template }: World): Condition[] {
+  const slots = primary?.said?.slots;
+  if (!slots || template.members < 2) return [];
+  const message = `${primary.name} alone has the logical replication slots ${slots.join(', ')}. A failover, a drain and a rolling update lose them, and their consumers must start again`;
+  return [{ type: 'SlotsSurviveFailover', status: 'False', reason: 'LogicalSlots', message }];
 }

@@ -108,11 +108,9 @@ export function postgresSteps(
         atSeen(args, context, async (server, said) => {
           if (said.isPrimary) return moved('it leads by now');
           const obstacle = await leader.lacksFor(await server.reached());
-          const isAsAsked = said.follows === primary.name && said.isSecured === isSecured;
-          if (obstacle === undefined && isAsAsked)
+          if (obstacle) await server.beginAnew(obstacle === 'diverged' ? 'rewind' : 'copy', true);
+          else if (!(await server.follow(primary.host, args.name, isSecured)))
             return { outcome: 'nothing', detail: 'it copies it already' };
-          if (obstacle === undefined) await server.follow(primary.host, args.name, isSecured);
-          else await server.beginAnew(obstacle === 'diverged' ? 'rewind' : 'copy', true);
           return done;
         }),
       ),
@@ -170,6 +168,12 @@ export function postgresSteps(
       atPrimary(args, context, (server) =>
         changeAccess(server, args, passwordsOf(args.ip)?.members ?? '', context),
       ),
+
+    restoreAccount: (args: Process, context) =>
+      atSeen(args, context, async (server) => {
+        await server.restoreAccount();
+        return done;
+      }),
 
     restart: (args: Process, context) =>
       atSeen(args, context, async (server) => {

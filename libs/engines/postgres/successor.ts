@@ -3,6 +3,7 @@ import type { Ask } from './ask.ts';
 import { againFile, dataFolder, settingsFile } from './begin.ts';
 import { escapeLiteral } from './driver.ts';
 import { isPostgresError } from './errors.ts';
+import { hasRoom } from './room.ts';
 import {
   bringRest,
   changedCode,
@@ -28,9 +29,6 @@ export interface SuccessorKeeper {
   forgetSuccessor(): Promise<void>;
 }
 
-/** The shell of a volume without room ends with this. */
-const fullCode = 4;
-
 const endedWith = (error: unknown, code: number): boolean => messageOf(error).includes(`exit code ${code}`);
 
 const databasesOf = async (ask: Ask): Promise<string[]> =>
@@ -51,15 +49,13 @@ async function fullnessOf(ask: Ask): Promise<string | undefined> {
       WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE starts_with(slot_name, '${upgradeName}'))`,
   );
   if (!lacking) return undefined;
-  const check = `[ $(($(stat -f -c "%a * %S" ${dataFolder}))) -ge ${lacking.bytes} ] || exit ${fullCode}`;
   try {
-    await ask(`COPY (SELECT 1) TO PROGRAM ${escapeLiteral(check)}`);
-    return undefined;
+    if (await hasRoom(ask, lacking.bytes)) return undefined;
+    return `its volume has no room for ${lacking.most} of its log, which it keeps meanwhile: set spec.storage.size higher, or delete data`;
   } catch (error) {
     // Its server is well all the same.
     if (!isPostgresError(error, 'POSTGRES_REFUSED')) throw error;
-    if (!endedWith(error, fullCode)) return `cannot see how much room its volume has: ${messageOf(error)}`;
-    return `its volume has no room for ${lacking.most} of its log, which it keeps meanwhile: set spec.storage.size higher, or delete data`;
+    return `cannot see how much room its volume has: ${messageOf(error)}`;
   }
 }
 

@@ -17,6 +17,19 @@ case "$(postgres --version)" in
   *" $has."*) ;;
   *) echo "the backup is of PostgreSQL $has, and this is $(postgres --version): set spec.version to one of $has"; exit 1 ;;
 esac
+for archive in backup/[0-9]*.tar; do
+  [ -e "$archive" ] || continue
+  oid=$(basename "$archive" .tar)
+  location=$(sed -n "s/^$oid //p" ${restoredFolder}/tablespace_map)
+  case $location in
+    '') location=${restoredFolder}/pg_tblspc/$oid ;;
+    ${dataFolder}/*) ;;
+    # Nothing else outlives the container.
+    *) location=${dataFolder}/tablespaces/$oid; sed -i "s|^$oid .*|$oid $location|" ${restoredFolder}/tablespace_map ;;
+  esac
+  mkdir -p "$location"
+  tar --extract --file="$archive" --directory="$location"
+done
 [ -e backup/log ] || exit 0
 timeline=current
 cd backup/log

@@ -67,7 +67,7 @@ export const subscribe = String.raw`
     -c listen_addresses= -c unix_socket_directories=$PWD/new -c log_statement=none -c log_min_duration_statement=-1 \
     -c log_min_error_statement=panic"
   grep -vx 'CREATE ROLE postgres;' schema.sql >load.sql
-  ask --host="$PWD/new" --dbname=postgres --file=load.sql >/dev/null
+  ask --host="$PWD/new" --username=postgres --dbname=postgres --file=load.sql >/dev/null
   rm load.sql
   cat >obstacles.sql <<'SQL'
 SELECT unnest(obstacles) FROM (${obstaclesIn}) AS found;

@@ -4,7 +4,7 @@ import { Redis } from 'ioredis';
 import { messageOf } from '../../errors/catalogue.ts';
 import type { MemberOptions, TrustedName } from '../../members/credentials.ts';
 import type { Passwords } from '../../members/password.ts';
-import { redisError } from './errors.ts';
+import { errorOf, redisError } from './errors.ts';
 import { busPort, clientPort, portFor, tlsPort } from './ports.ts';
 import { isHandingOver, isLoading, nobody, type Position, positionOf, serverFact } from './primary/said.ts';
 import { isInCluster, type NodeFact, nodeFact, type Range } from './said.ts';
@@ -93,8 +93,11 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, password, tls }) 
     ...{ host: ip, port, lazyConnect: true, connectTimeout: timeoutMs },
     ...{ commandTimeout: timeoutMs, retryStrategy: () => null, maxRetriesPerRequest: 0 },
   });
-  // Each call tells its own failure.
-  redis.on('error', () => undefined);
+  // A refusal while it connects closes the connection, and calls hear only of that.
+  let refusal: Error | undefined;
+  redis.on('error', (error: Error) => {
+    if (error.name === 'ReplyError') refusal = error;
+  });
   const abort = () => redis.disconnect();
   signal.addEventListener('abort', abort);
 
@@ -104,11 +107,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, password, tls }) 
       return await run();
     } catch (error) {
       signal.throwIfAborted();
-      const isAnswer = (error as Error).name === 'ReplyError';
-      throw redisError(
-        isAnswer ? 'REDIS_REFUSED' : 'REDIS_UNREACHABLE',
-        `${name} on ${ip}: ${messageOf(error)}`,
-      );
+      throw errorOf(refusal ?? error, `${name} on ${ip}`);
     }
   }
   const cluster = (...words: (string | number)[]) =>

@@ -2,7 +2,8 @@ import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, replaceAfter, storage } from '../../members/spec.ts';
+import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec.ts';
+import { wholeVersion } from '../../members/support.ts';
 import { tls } from '../../members/tls.ts';
 import { partsOf } from '../../members/versions.ts';
 import { versions } from '../versions.ts';
@@ -23,11 +24,11 @@ const officialImage = 'docker.io/library/redis';
 
 const fields = z.object({
   version: z
-    .string()
-    .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
+    .string(wholeVersion(versions.redis))
+    .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.redis))
     .default(versions.redis.default)
     .describe('The version of Redis, e.g. "8.2.9": the tag of the image.'),
-  image: z.string().min(1).default(officialImage).describe('The image without its tag.'),
+  image: repository.default(officialImage).describe('The image without its tag.'),
   shards: z
     .number()
     .int()

@@ -24,6 +24,8 @@ export const redisRules: Rules<RedisSpec, RedisSaid, undefined> = {
   listed: (said) => (said.ok ? said.value.lost.map(({ name }) => name) : []),
   role: (said) => (said.ok ? (said.value.of === null ? 'primary' : 'replica') : undefined),
   lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
+  restoreLogin:
+    'put back the password of the user default; or let the member start with that of its Secret: kubectl delete pod POD',
   takes: (text, before) => {
     const [after, present] = [settingsOf(text), settingsOf(before)];
     const names = [...new Set([...after.keys(), ...present.keys()])];
@@ -87,6 +89,8 @@ case "$SETTINGS" in *'${passwordLine}'*)
     echo 'its password is gone, and it does not let everybody in: see what the resource says' >&2
     exit 1
   fi ;;
+# A Secret of that name may be somebody else's.
+*) unset REDISCLI_AUTH NEXT_PASSWORD PREVIOUS_PASSWORD ;;
 esac
 # Whoever tells clients to come with TLS comes to the others with it, too.
 secure=no
@@ -189,10 +193,11 @@ function process({
   const isInGroup = spec.shards === 1;
   const primary = `${roleServiceName(cluster.name, primaryRole)}.${cluster.namespace}.svc`;
   // A node that finds slots unserved refuses every command; one that is new has nobody to refer a client to. A replica that
-  // copies nobody has old data.
-  const isReady = isInGroup
-    ? "role | grep -qxE 'master|connected'"
-    : 'cluster info | grep -q cluster_state:ok';
+  // copies nobody has old data. A busy one stays as it is.
+  const [question, answer] = isInGroup
+    ? ['role', '^(master|connected)$']
+    : ['cluster info', 'cluster_state:ok'];
+  const isReady = `${question} 2>&1 | grep -qE '${answer}|^BUSY |max number of clients'`;
   const { files, isOnly } = tls?.members ?? {};
   return {
     command: [

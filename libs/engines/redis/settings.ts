@@ -94,15 +94,18 @@ function problemOf(name: string, value: unknown): string | undefined {
 const textOf = (value: unknown): string =>
   typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value);
 
-/** One value of several words. Other settings have several values. */
-const isOneText = (name: string, text: string): boolean => name === 'tls-protocols' && text.includes(' ');
+/** These take several values. Of all others, a text with spaces is one. */
+const lists =
+  /^(save|client-output-buffer-limit|oom-score-adj-values|latency-tracking-info-percentiles|shutdown-on-sig(int|term)|loadmodule|rdma-bind)$/;
+
+const isOneText = (name: string, text: string): boolean => /\s/.test(text) && !lists.test(name);
 
 /** As redis.conf has them. */
 export const configText = (settings: Settings = {}): string =>
   Object.entries(settings)
     .map(([name, value]) => {
       const text = textOf(value);
-      return `${name} ${text === '' || isOneText(name, text) ? `"${text}"` : text}\n`;
+      return `${name} ${text === '' || isOneText(name, text) ? `"${text.replaceAll('\\', '\\\\')}"` : text}\n`;
     })
     .sort()
     .join('');
@@ -115,6 +118,9 @@ export const settingsOf = (text: string): Map<string, string> =>
       .filter((line) => line !== '' && !line.startsWith('#'))
       .map((line) => {
         const [name = '', ...words] = line.split(' ');
-        return [name, words.join(' ').replace(/^"(.*)"$/, '$1')];
+        return [
+          name,
+          words.join(' ').replace(/^"(.*)"$/, (_, quoted: string) => quoted.replaceAll('\\\\', '\\')),
+        ];
       }),
   );

@@ -69,6 +69,8 @@ leader.maxTimeToWaitForEpoch=5000
 initLimit=30
 syncLimit=5
 autopurge.purgeInterval=1
+# The end of a session is one transaction with all its ephemeral nodes. No member reads one of over 2 MB otherwise (ZOOKEEPER-4306).
+jute.maxbuffer.extrasize=67108864
 $SETTINGS
 dataDir=${dataFolder}
 ${port}=${ports.client}

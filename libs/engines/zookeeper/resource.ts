@@ -2,7 +2,8 @@ import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
 import { ownKind } from '../../members/own-kind.ts';
 import { podSpec } from '../../members/pod-spec.ts';
-import { paused, preset, replaceAfter, storage } from '../../members/spec.ts';
+import { paused, preset, replaceAfter, repository, storage } from '../../members/spec.ts';
+import { wholeVersion } from '../../members/support.ts';
 import { tls } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './settings.ts';
@@ -12,11 +13,11 @@ export const mostMembers = 7;
 
 export const zookeeperSpec = z.object({
   version: z
-    .string()
-    .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/)
+    .string(wholeVersion(versions.zookeeper))
+    .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.zookeeper))
     .default(versions.zookeeper.default)
     .describe('The version of ZooKeeper, e.g. "3.9.6": the tag of the image.'),
-  image: z.string().min(1).default('docker.io/library/zookeeper').describe('The image without its tag.'),
+  image: repository.default('docker.io/library/zookeeper').describe('The image without its tag.'),
   members: z
     .number()
     .int()

@@ -10,7 +10,7 @@ import {
   predecessorLeft,
 } from '../../members/situations/birth.ts';
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
-import { configTaken } from '../../members/situations/config.ts';
+import { configCorrected, configTaken } from '../../members/situations/config.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { renewing, waiting, well } from '../../members/situations/order.ts';
 import { passwordMissing } from '../../members/situations/password.ts';
@@ -52,6 +52,7 @@ const runbook: Situation<World>[] = [
     versionCorrected,
     imageCorrected,
     specCorrected,
+    configCorrected,
   ],
   ...[diskGone, claimMissing, podFinished, forming],
   ...standing([returning, majorityLost, correcting, dismissing, certificateOverdue(renewingSpared), waiting]),

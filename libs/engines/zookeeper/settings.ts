@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { propertyLine, propertyProblem } from '../../members/properties.ts';
 
 /** `spec.config`: ZooKeeper's own settings, as in zoo.cfg. Pure. */
 
@@ -35,14 +36,12 @@ function problemOf(name: string, value: unknown): string | undefined {
   if (name === 'jute.maxbuffer')
     return 'is for Java: set JAVA_TOOL_OPTIONS in spec.pod.env to -Djute.maxbuffer=…';
   if (!/^[A-Za-z][A-Za-z0-9_.]*$/.test(name)) return 'is no setting of ZooKeeper';
-  // A backslash at its end would make the next line a part of it.
-  const isLine = ['string', 'number', 'boolean'].includes(typeof value) && /^[^\n\r\\]*$/.test(String(value));
-  return isLine ? undefined : 'must be a text without line breaks and backslashes, a number, true or false';
+  return propertyProblem(value);
 }
 
 /** As zoo.cfg has them. */
 export const configText = (settings: Settings = {}): string =>
   Object.entries(settings)
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, value]) => `${name}=${value}\n`)
+    .map(([name, value]) => propertyLine(name, value))
     .join('');

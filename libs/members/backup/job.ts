@@ -26,7 +26,13 @@ export const encryptionKey = 'key';
 /** The port on which a pod tells how far it is. */
 export const progressPort = 8080;
 
-export const keepSchema = z.union([z.number().int().min(1), z.string().regex(/^[1-9][0-9]*[dhw]$/)]);
+/** Not `m`: whoever means months would lose all backups but those of the last minute. */
+const error = 'must be a number of backups, or a length of time in h, d or w, e.g. 7 or 30d';
+
+export const keepSchema = z.union(
+  [z.number().int().min(1, error), z.string().regex(/^[1-9][0-9]*[dhw]$/, error)],
+  { error },
+);
 
 /** Where one backup is. */
 export const backupSource = z.object({

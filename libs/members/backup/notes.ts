@@ -11,6 +11,8 @@ import { backupPlace } from './spec.ts';
 const backupNotes = backupSource.extend({
   attempt: z.number().int().min(1),
   encryption: backupPlace.shape.encryption,
+  /** The pod of this attempt could not be made. */
+  refused: z.object({ atMs: z.number(), message: z.string() }).optional(),
   /** What is said of those before, where it is made again and again. */
   said: z.looseObject({}).optional(),
   ended: z.object({ at: z.string(), complete: taken.optional(), failed: failed.optional() }).optional(),

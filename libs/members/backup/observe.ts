@@ -2,16 +2,9 @@ import type { z } from 'zod';
 import { inForce } from '../../engine/approval.ts';
 import { type Answer, type Engine, labelsOf, type ObserveContext } from '../../engine/contract.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
-import {
-  controllerOf,
-  type KubeCondition,
-  type KubeObject,
-  labels,
-  resourceTypes,
-} from '../../kube/object.ts';
+import { controllerOf, type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import { version } from '../../service/version.ts';
 import type { Facts } from '../facts/facts.ts';
-import { timeOf } from '../facts/objects.ts';
 import { addressOf } from '../names.ts';
 import { isOpen, notesAnnotation, parseNotes } from '../notes.ts';
 import { madeForAnnotation } from '../objects/made-with.ts';
@@ -23,19 +16,16 @@ import { parseMemberTls, tlsAnnotation } from '../tls.ts';
 import { logPodName } from './continuous.ts';
 import type { BackupFacts, BackupPodFact, ClusterFact, LoaderFact, LogFact } from './facts.ts';
 import {
-  dataRead,
   type FillProgress,
-  failed,
   fillProgress,
   type LogProgress,
   logProgress,
   type Progress,
   progress,
   progressPort,
-  taken,
-  verified,
 } from './job.ts';
-import { backupNotesOf, readAs } from './notes.ts';
+import { isReady, readJobPod, statusOf } from './job-pod.ts';
+import { backupNotesOf } from './notes.ts';
 import { type BackupSpec, backupType } from './resource.ts';
 import { roundedDown } from './size.ts';
 import { backupPlace } from './spec.ts';
@@ -97,10 +87,15 @@ async function neededFolders({ key: { namespace }, kube, signal }: ObserveContex
 }
 
 /** The pods that do this resource's work. */
-export async function jobPodsOf({ key, kube, signal }: ObserveContext): Promise<BackupPodFact[]> {
-  const { namespace } = key;
-  const { items } = await kube.list(resourceTypes.pod, { namespace, labels: labelsOf(key), signal });
-  return items.map(podFact).sort((a, b) => (a.name < b.name ? -1 : 1));
+export async function jobPodsOf(context: ObserveContext): Promise<BackupPodFact[]> {
+  const { key, kube, signal } = context;
+  const { items } = await kube.list(resourceTypes.pod, {
+    namespace: key.namespace,
+    labels: labelsOf(key),
+    signal,
+  });
+  const facts = await Promise.all(items.map((pod) => readJobPod(pod, context)));
+  return facts.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** Asks a pod that brings a backup in how far it is. */
@@ -127,12 +122,13 @@ export type AskLog = (ip: string, signal: AbortSignal) => Promise<LogProgress | 
 export const askLog: AskLog = (ip, signal) => askPod(ip, logProgress, signal);
 
 /** What keeps the log of this cluster. */
-export const observeLog = (ask: AskLog, { key, kube, signal }: ObserveContext): Promise<Answer<LogFact>> =>
+export const observeLog = (ask: AskLog, context: ObserveContext): Promise<Answer<LogFact>> =>
   answer(async () => {
+    const { key, kube, signal } = context;
     const image = ownImage();
     const pod = await kube.get(resourceTypes.pod, key.namespace, logPodName(key.name), signal);
     if (!pod) return { pod: null, said: null, image };
-    const fact = podFact(pod);
+    const fact = await readJobPod(pod, context);
     const madeFor = pod.metadata.annotations?.[madeForAnnotation] ?? null;
     const said = fact.ip === null ? null : await ask(fact.ip, signal);
     return { pod: { ...fact, madeFor, ownerUid: controllerOf(pod)?.uid ?? null }, said, image };
@@ -179,7 +175,7 @@ export async function clusterFact(
     ...(tls && { tls }),
     ...(paused && { isPaused: true }),
     ...pullSecretsOf(ready),
-    ...(program && ready[0] && { program: { ...program, image: imageOf(ready[0]) } }),
+    ...(program && ready[0] && { program: { ...program, image: imageOf(ready[0], engine) } }),
   };
 }
 
@@ -189,50 +185,9 @@ export function pullSecretsOf(pods: readonly KubeObject[]): { imagePullSecrets?:
   return imagePullSecrets ? { imagePullSecrets } : {};
 }
 
-const imageOf = ({ spec }: KubeObject): string =>
-  (spec as { containers: { image: string }[] }).containers[0]?.image ?? '';
-
-interface PodStatus {
-  phase?: string;
-  podIP?: string;
-  conditions?: KubeCondition[];
-  containerStatuses?: {
-    state?: {
-      waiting?: { reason?: string; message?: string };
-      terminated?: { message?: string; finishedAt?: string };
-    };
-  }[];
-}
-
-const statusOf = (pod: KubeObject): PodStatus => (pod['status'] ?? {}) as PodStatus;
-
-const conditionOf = (pod: KubeObject, wanted: string): KubeCondition | undefined =>
-  statusOf(pod).conditions?.find(({ type }) => type === wanted);
-
-const isReady = (pod: KubeObject): boolean => conditionOf(pod, 'Ready')?.status === 'True';
-
-function podFact(pod: KubeObject): BackupPodFact {
-  const { name, uid = '', deletionTimestamp, creationTimestamp } = pod.metadata;
-  const { phase = 'Pending', podIP, containerStatuses = [] } = statusOf(pod);
-  const { waiting, terminated } = containerStatuses[0]?.state ?? {};
-  const words = terminated?.message?.trim().split('\n').at(-1) ?? '';
-  const scheduled = conditionOf(pod, 'PodScheduled');
-  const isBeginning = waiting?.reason === 'ContainerCreating' || waiting?.reason === 'PodInitializing';
-  const unscheduled = scheduled?.status === 'False' ? scheduled.message : undefined;
-  const held = waiting && !isBeginning ? `${waiting.reason}: ${waiting.message ?? ''}` : undefined;
-  const read = phase === 'Succeeded' ? readAs(dataRead, words) : null;
-  return {
-    ...{ name, uid, deleting: deletionTimestamp !== undefined, phase },
-    createdAtMs: timeOf(creationTimestamp),
-    ip: podIP || null,
-    endedAtMs: terminated?.finishedAt === undefined ? null : Date.parse(terminated.finishedAt),
-    taken: phase === 'Succeeded' ? readAs(taken, words) : null,
-    isVerified: phase === 'Succeeded' && readAs(verified, words) !== null,
-    ...read,
-    failed: phase === 'Failed' ? readAs(failed, words) : null,
-    trouble: unscheduled ?? held ?? null,
-  };
-}
+const imageOf = ({ spec }: KubeObject, engine: string): string =>
+  (spec as { containers: { name: string; image: string }[] }).containers.find(({ name }) => name === engine)
+    ?.image ?? '';
 
 const roughly = (said: Progress | null) => said && { ...said, doneBytes: roundedDown(said.doneBytes) };
 

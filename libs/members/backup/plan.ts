@@ -204,13 +204,13 @@ function afterFailure(
   const unsaid = pod && isStuck(pod, nowMs) ? 'did not start within 10 minutes' : 'ended without a word';
   const lost = pod
     ? `pod ${pod.name} ${[unsaid, pod.trouble].filter(Boolean).join(': ')}`
-    : 'its pod was lost';
+    : (notes.refused?.message ?? 'its pod was lost');
   const failure: Failed = pod?.failed ?? { code: 'UNEXPECTED', message: lost, retryable: true };
   const message = `attempt ${notes.attempt} failed: ${failure.message}`;
   if (!failure.retryable || notes.attempt >= mostAttempts) {
     return closing(facts, { ...notes, ended: { at: isoSeconds(nowMs), failed: failure } }, message);
   }
-  const leftMs = (pod?.endedAtMs ?? 0) + pauseMs(notes.attempt) - nowMs;
+  const leftMs = (pod?.endedAtMs ?? notes.refused?.atMs ?? 0) + pauseMs(notes.attempt) - nowMs;
   return leftMs > 0 ? waiting('Retrying', message, leftMs, 'Running') : undefined;
 }
 

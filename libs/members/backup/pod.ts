@@ -26,6 +26,9 @@ import type { BackupPlace } from './spec.ts';
 /** The user of Quorate's image. */
 const userId = 65_532;
 
+/** A service mesh may add other containers, which never end. */
+export const ownContainer = 'backup';
+
 export interface JobPod {
   metadata: ObjectMeta;
   image: string;
@@ -43,7 +46,7 @@ export interface JobPod {
 export function jobPod(asked: JobPod): KubeObject {
   const { metadata, image, command, job, place, clusterName, program, imagePullSecrets } = asked;
   const folder = { name: 'program', mountPath: folders.program };
-  const container = jobContainer({ name: 'backup', image, command, job, place });
+  const container = jobContainer({ name: ownContainer, image, command, job, place });
   const env = [...container.env, ...(program?.variables ?? [])];
   const mounts = [...container.volumeMounts, ...(program ? [folder] : [])];
   return {
@@ -187,7 +190,11 @@ export function jobContainer({ name, image, command, job, place }: JobContainer)
       // The address is there for the sandbox, which puts that of the pod in its place.
       `0.0.0.0:${progressPort}`,
     ],
-    env: [{ name: jobVariable, value: JSON.stringify(job) }, ...(place.to.s3?.secret ? awsFiles : [])],
+    // Kubernetes would expand `$$` and `$(NAME)`.
+    env: [
+      { name: jobVariable, value: JSON.stringify(job).replaceAll('$', '\\u0024') },
+      ...(place.to.s3?.secret ? awsFiles : []),
+    ],
     ...lastWords,
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
     resources: { requests: { cpu: '100m', memory: '128Mi' }, limits: { memory: '512Mi' } },

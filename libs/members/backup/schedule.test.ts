@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { nameProblem } from '../names.ts';
 import type { World } from '../world.ts';
 import { following, type Outcome } from './last.ts';
 import { backedUp, nextBackupMs, withBackup } from './schedule.ts';
@@ -151,4 +152,8 @@ test('a weekly drill is asked for a week after the last, and no sooner', () => {
   assert.deepEqual(asked(drilled('18T11:59:59')), []);
   assert.equal(nextBackupMs(drilled('18T11:59:59')), at('18T12:00:00'));
   assert.deepEqual(asked(drilled('18T12:00:00'))[0], ['createRequest', 'orders-drill-20261218-120000']);
+  const cluster = { namespace: 'ns', name: 'a'.repeat(52), uid: 'c' };
+  const [{ args } = assert.fail()] = withBackup({ ...drilled('18T12:00:00'), cluster }, nothing).steps ?? [];
+  const { spec } = (args as { object: { spec: { cluster: { name: string } } } }).object;
+  assert.equal(nameProblem(spec.cluster.name, ['primary']), undefined, 'also for a cluster with a long name');
 });

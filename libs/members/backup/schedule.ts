@@ -87,13 +87,17 @@ function backupSteps(world: World, backup: ClusterBackup): Step[] | undefined {
   ];
 }
 
+/** Its longest Service, `-primary`, has to fit into 63 characters. */
+const drillName = (name: string): string =>
+  `${name.length <= 49 ? name : `${name.slice(0, 40)}-${digest(name).slice(0, 8)}`}-drill`;
+
 /** The first follows the first backup at once, so that nobody has to hope for a week. */
 function drillSteps(world: World): Step[] | undefined {
   const { notes, nowMs, resource, cluster } = world;
   const { lastBackup } = resource;
   const dueMs = drillDueMs(world);
   if (!notes || dueMs === undefined || dueMs > nowMs || !lastBackup?.isComplete) return undefined;
-  const spec = { backup: lastBackup.name, cluster: { name: `${cluster.name}-drill` }, drill: true };
+  const spec = { backup: lastBackup.name, cluster: { name: drillName(cluster.name) }, drill: true };
   const object = requestFor(restoreResource, { ...cluster, ...spec.cluster }, nowMs, spec);
   const why = `it is time to prove that ${lastBackup.name} can be restored`;
   return [

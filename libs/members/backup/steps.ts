@@ -1,7 +1,10 @@
 import type { ActContext, Engine, StepAction, StepOutcome } from '../../engine/contract.ts';
-import { isError } from '../../errors/catalogue.ts';
-import { resourceTypeOf } from '../../kube/definition.ts';
+import { isError, messageOf } from '../../errors/catalogue.ts';
+import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
+import { notesAnnotation } from '../notes.ts';
+import { recordNotes } from '../steps/notes.ts';
+import { type CreateObject, createObject } from '../steps/objects.ts';
 import { following, lastAnnotations, parseOutcome } from './last.ts';
 import { backupNotesOf } from './notes.ts';
 import type { ForgetBackups, TellCluster } from './plan.ts';
@@ -55,3 +58,36 @@ export const createRequest =
       return { outcome: 'nothing', detail: 'it has been asked for already' };
     }
   };
+
+/** Makes the pod of an attempt. A refusal, such as a quota's, is noted: the next plan would only find that the pod is missing. */
+const createAttempt =
+  (definition: ResourceDefinition): StepAction =>
+  async (args: CreateObject, context: ActContext): Promise<StepOutcome> => {
+    try {
+      return await createObject(args, context);
+    } catch (error) {
+      const { kube, key, signal } = context;
+      const type = resourceTypeOf(definition);
+      const resource = await kube.get(type, key.namespace, key.name, signal);
+      const notes = backupNotesOf(resource);
+      if (resource && notes && !notes.ended) {
+        const refused = { atMs: Date.now(), message: messageOf(error).slice(0, 1000) };
+        const { uid, resourceVersion } = resource.metadata;
+        const annotations = { [notesAnnotation]: JSON.stringify({ ...notes, refused }) };
+        await kube.patch(
+          type,
+          key.namespace,
+          key.name,
+          { metadata: { uid, resourceVersion, annotations } },
+          signal,
+        );
+      }
+      throw error;
+    }
+  };
+
+/** The steps that write the notes of a backup, whose resource is of this kind. */
+export const stepsOn = (definition: ResourceDefinition): Record<string, StepAction> => ({
+  recordNotes: recordNotes(definition),
+  createPod: createAttempt(definition),
+});

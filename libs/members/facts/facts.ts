@@ -40,6 +40,8 @@ export interface Facts<Said = unknown> {
   nodes: Record<string, Answer<NodeFact | null>>;
   /** By the name of an unschedulable pod: the node of its local volume. */
   volumeNodes?: Record<string, string>;
+  /** The latest Warning Event of pods that do not start and of PVCs that do not grow, by their uid. */
+  warnings?: Record<string, string>;
 }
 
 export interface CertificatesFact {
@@ -47,6 +49,8 @@ export interface CertificatesFact {
   found: Record<string, CertificateFact | null>;
   /** The Secret of the cluster's own authority is there. */
   hasAuthority: boolean;
+  /** Somebody else has made the Secret that is to have the cluster's own certificate. */
+  isForeign?: true;
   /** What has become of the Certificate, where cert-manager has or had a part in it. */
   issuance?: IssuanceFact;
   /** The issuer has told nobody whom to trust. */
@@ -88,6 +92,8 @@ export interface ResourceFact {
   /** It is deleted with `--cascade=orphan`: Kubernetes is about to take its name off all that it owns. */
   orphaning: boolean;
   notes: NotesFact;
+  /** Absent in decision records from before settings were noted, which replay without those steps. */
+  tracksSettings?: true;
   /** The backup that it begins with, where it does not begin empty. */
   origin?: Origin | 'damaged';
   /** The backup that is to replace all that it has. */
@@ -127,6 +133,12 @@ export interface PodFact extends OwnedFact {
   ready: boolean;
   /** It runs on since it was ready, and has not been since then. Whoever begins may take hours to be ready, and lacks this. */
   unreadySinceMs?: number;
+  /** It has a node, and has not been ready since then, or since its container started again. */
+  startingSinceMs?: number;
+  /** The digest of a text of settings that its running server has refused, and why. */
+  refusal?: { text: string; why: string };
+  /** It was given its settings after its last crash. */
+  hasOlderCrash?: true;
   /** The version it was made for, or was last changed to. */
   version: string;
   /** The image of its member, as it was asked for. */
@@ -197,6 +209,12 @@ export interface ClaimFact extends OwnedFact {
   storageClass: string | null;
   /** How much was asked for, e.g. "10Gi". */
   size: string | null;
+  /** Its volume is smaller than that. `words`: what its conditions say. */
+  growing?: { capacity: string; words: string; sinceMs: number };
+  /** It is a copy of a PVC that Quorate has seen, as Velero makes one. */
+  isRestored?: true;
+  /** Its uid is not noted on it yet, so a copy could not be told from it. */
+  isUnseen?: true;
   madeFor: string | null;
   /**
    * What it says for the time when its cluster is deleted: how long it stays, as in the spec, and the notes. Absent on one that

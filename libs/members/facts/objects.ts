@@ -7,10 +7,11 @@ import { issuerAnnotation, parseIssuer } from '../issuer.ts';
 import { zoneLabel } from '../nodes/spread.ts';
 import { replaceAnnotation } from '../nodes/state.ts';
 import { backToAnnotation, notesAnnotation, parseNotes } from '../notes.ts';
-import { afterDeleteOf, foundAnnotation, keepUntilOf } from '../objects/claim.ts';
+import { afterDeleteOf, foundAnnotation, isRestored, keepUntilOf, seenAnnotation } from '../objects/claim.ts';
 import { type ClaimSpec, madeForAnnotation } from '../objects/made-with.ts';
 import { ownerOf, ownLabels } from '../objects/owned.ts';
 import { externalFact, lastNumberOn, serviceShape } from '../objects/services.ts';
+import { amountOf } from '../quantity.ts';
 import type { Rules } from '../rules.ts';
 import type { ClaimFact, NodeFact, OwnedFact, ResourceFact, ServiceFact, ShapedFact } from './facts.ts';
 
@@ -40,6 +41,7 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
     deleting: deletionTimestamp !== undefined,
     orphaning: deletionTimestamp !== undefined && (finalizers ?? []).includes(orphanFinalizer),
     notes: parseNotes(annotations?.[notesAnnotation], rules.mostMembers),
+    tracksSettings: true,
     ...(origin !== undefined && { origin }),
     ...(replacement !== undefined && { replacement }),
     ...(acceptedLoss !== undefined && { acceptedLoss }),
@@ -87,12 +89,33 @@ export function claimFact(rules: Rules, claim: KubeObject): ClaimFact {
     createdAtMs: timeOf(creationTimestamp),
     storageClass: spec?.storageClassName ?? null,
     size: spec?.resources?.requests?.storage ?? null,
+    ...growthOf(claim),
+    ...(isRestored(claim) && { isRestored: true }),
+    ...(annotations?.[seenAnnotation] === undefined && { isUnseen: true }),
     madeFor: annotations?.[madeForAnnotation] ?? null,
     ...(annotations?.[foundAnnotation] !== undefined && { found: annotations[foundAnnotation] }),
     ...(afterDelete && { afterDelete }),
     ...(otherOwners && { otherOwners }),
     ...(keepUntilMs !== undefined && { keepUntilMs }),
   };
+}
+
+function growthOf({ metadata, spec, status }: KubeObject): Pick<ClaimFact, 'growing'> {
+  const { capacity: { storage: capacity = '' } = {}, conditions = [] } = (status ?? {}) as {
+    capacity?: { storage?: string };
+    conditions?: KubeCondition[];
+  };
+  const [has, asked = 0] = [
+    capacity,
+    (spec as ClaimSpec | undefined)?.resources?.requests?.storage ?? '',
+  ].map(amountOf);
+  if (has === undefined || has >= asked) return {};
+  const words = conditions.map(({ type, message }) => (message ? `${type}: ${message}` : type)).join('; ');
+  // The request was its last change. A condition's time starts again with each of the resizer's attempts.
+  const changes = ((metadata.managedFields ?? []) as { subresource?: string; time?: string }[]).filter(
+    (each) => !each.subresource,
+  );
+  return { growing: { capacity, words, sinceMs: Math.max(0, ...changes.map(({ time }) => timeOf(time))) } };
 }
 
 /** Of an object of which only a part matters. */

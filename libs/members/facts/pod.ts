@@ -6,6 +6,7 @@ import {
   changedFromAnnotation,
   commandAnnotation,
   configAnnotation,
+  configOutcomeAnnotation,
   firstStartAnnotation,
   fixedSizeAnnotation,
   imageAnnotation,
@@ -79,6 +80,8 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
     phase: status?.phase ?? 'Pending',
     ready: conditionOf(status, 'Ready')?.status === 'True',
     ...(unreadySinceMs !== undefined && { unreadySinceMs }),
+    ...startingSince(pod, container, unreadySinceMs),
+    ...configOutcome(annotations, container?.containerID),
     version: annotations?.[versionAnnotation] ?? '',
     containerId: container?.containerID ?? null,
     changedFrom,
@@ -112,6 +115,30 @@ function unreadySince(
   if (isReady !== 'False' || startedAt === undefined) return undefined;
   const sinceMs = timeOf(lastTransitionTime);
   return sinceMs > timeOf(startedAt) ? sinceMs : undefined;
+}
+
+function startingSince(
+  pod: KubeObject,
+  container: ContainerStatus | undefined,
+  unreadySinceMs: number | undefined,
+): Pick<PodFact, 'startingSinceMs'> {
+  const { spec, status } = pod as PodShape;
+  if (!spec?.nodeName || unreadySinceMs !== undefined || conditionOf(status, 'Ready')?.status === 'True')
+    return {};
+  const since =
+    container?.state?.running?.startedAt ?? conditionOf(status, 'PodScheduled')?.lastTransitionTime;
+  return since === undefined ? {} : { startingSinceMs: timeOf(since) };
+}
+
+/** It counts for one run of the container. */
+function configOutcome(
+  annotations: Record<string, string> | undefined,
+  run = '',
+): Pick<PodFact, 'refusal' | 'hasOlderCrash'> {
+  const [, of, text, why = ''] =
+    /^(\S+)(?: (\S+) (.*))?$/s.exec(annotations?.[configOutcomeAnnotation] ?? '') ?? [];
+  if (of !== run) return {};
+  return text === undefined ? { hasOlderCrash: true } : { refusal: { text, why } };
 }
 
 /** The container that the member waits for, e.g. one that fetches its backup; else its own. */

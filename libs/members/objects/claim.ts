@@ -12,6 +12,15 @@ const keepAnnotation = 'quorate.io/keep-after-delete';
 /** On a claim: when another cluster of the same name found its data there. */
 export const foundAnnotation = 'quorate.io/found';
 
+/** On a claim: its own uid, as last seen. A copy has another one. */
+export const seenAnnotation = 'quorate.io/seen-uid';
+
+/** Claims of earlier releases lack that annotation. Velero labels what it restores. */
+export function isRestored({ metadata: { uid, annotations = {}, labels: found = {} } }: KubeObject): boolean {
+  const seen = annotations[seenAnnotation];
+  return seen === undefined ? 'velero.io/restore-name' in found : seen !== uid;
+}
+
 export const defaultKeep = '1d';
 
 /** The claim that keeps a member's data, or `undefined` where the members of this cluster have none. Pure. */

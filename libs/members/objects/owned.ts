@@ -57,3 +57,14 @@ export function ownerOf({ resource }: Rules, object: KubeObject): OwnerReference
     ? owner
     : undefined;
 }
+
+/** Whether Quorate made it for this cluster. A restore of the namespace keeps its labels, and drops its owner references. */
+export function isMadeFor(
+  object: KubeObject,
+  { engine, name }: { engine: string; name: string },
+  uid: string | undefined,
+): boolean {
+  const { labels: found = {}, ownerReferences = [] } = object.metadata;
+  if (ownerReferences.length > 0) return ownerReferences.some((owner) => owner.uid === uid);
+  return found[labels.engine] === engine && found[labels.cluster] === name;
+}

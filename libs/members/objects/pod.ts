@@ -39,6 +39,9 @@ export const fixedSizeAnnotation = 'quorate.io/fixed-size';
  */
 export const configAnnotation = 'quorate.io/config';
 
+/** On a pod: the container that had ended when it got its settings. Or the one that refused them, their digest, and why. */
+export const configOutcomeAnnotation = 'quorate.io/config-outcome';
+
 /** On a pod: how its member begins, see `MemberProcess`. Empty once it has. */
 export const firstStartAnnotation = 'quorate.io/first-start';
 

@@ -5,10 +5,13 @@ import { decide } from '../../engine/decide.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
-import { originAnnotation, replacementAnnotation } from '../backup/origin.ts';
+import { originAnnotation, parseOrigin, replacementAnnotation } from '../backup/origin.ts';
 import { backupType } from '../backup/resource.ts';
 import { notesAnnotation } from '../notes.ts';
+import type { CreateObject } from '../steps/objects.ts';
+import { createClaim } from '../steps/plan.ts';
 import { cluster, rules } from '../testing/rules.ts';
+import type { World } from '../world.ts';
 import { restoreEngine } from './engine.ts';
 import { restoreType } from './resource.ts';
 
@@ -30,8 +33,8 @@ function kubeWithRestores() {
     });
   /** One pass of this restore. Answers its reason; `steps` is how many are done before the worker ends. */
   async function pass(of: string, steps = Number.POSITIVE_INFINITY): Promise<string> {
-    const terminated = { message: '{"isWhole":true}', finishedAt: new Date(0).toISOString() };
-    const status = { phase: 'Succeeded', containerStatuses: [{ state: { terminated } }] };
+    const terminated = { exitCode: 0, message: '{"isWhole":true}', finishedAt: new Date(0).toISOString() };
+    const status = { phase: 'Succeeded', containerStatuses: [{ name: 'backup', state: { terminated } }] };
     for (const pod of kube.kept(resourceTypes.pod)) pod['status'] = status;
     const key = { engine: engine.name, namespace, name: of };
     const found = await kube.get(restoreType, namespace, of);
@@ -181,4 +184,27 @@ test('a restore knows the cluster that it has made, also when the backup is dele
   const formed = { seeds: 1, lastNumber: 1, formed: true, version: '1' };
   annotations()[notesAnnotation] = JSON.stringify(formed);
   assert.equal(await pass('back'), 'Complete');
+});
+
+test('a Restore that is done replaces nothing again after kubectl replace has wiped all annotations', async () => {
+  const { kube, put, pass, annotations } = kubeWithRestores();
+  const ofCluster = { apiVersion: 'x/v1', kind: resource.kind, metadata: cluster, spec: {} };
+  kube.put(type, ofCluster);
+  put('back', {
+    from: { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/old' },
+    cluster: { name, replace: true },
+  });
+  for (let round = 0; round < 2; round++) await pass('back');
+  const origin = parseOrigin(annotations()[replacementAnnotation]) ?? assert.fail();
+  const facts = { resource: { origin }, claims: [], pods: [], facts: {} };
+  const world = {
+    ...facts,
+    rules,
+    cluster,
+    template: rules.template({ version: '1', pod: {}, claim: {} }),
+  } as unknown as World;
+  for (const { args } of createClaim(world, 1)) kube.put(resourceTypes.claim, (args as CreateObject).object);
+  kube.put(type, structuredClone(ofCluster));
+  for (let round = 0; round < 3; round++) assert.equal(await pass('back'), 'Beginning');
+  assert.deepEqual(annotations(), {});
 });

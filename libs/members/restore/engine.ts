@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import {
   type ActContext,
   type Engine,
@@ -11,9 +10,9 @@ import { isError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import {
   apiVersionOf,
+  controllerOf,
   type KubeCondition,
   type KubeObject,
-  type ResourceType,
   resourceTypes,
 } from '../../kube/object.ts';
 import { backupNotesOf } from '../backup/notes.ts';
@@ -26,7 +25,6 @@ import {
   replacementAnnotation,
 } from '../backup/origin.ts';
 import { type BackupSpec, backupType } from '../backup/resource.ts';
-import type { BackupPlace } from '../backup/spec.ts';
 import { tellCluster } from '../backup/steps.ts';
 import { timeOf } from '../facts/objects.ts';
 import { isOpen, notesAnnotation, parseNotes } from '../notes.ts';
@@ -34,6 +32,7 @@ import { answer } from '../observe.ts';
 import { recordNotes } from '../steps/notes.ts';
 import { createObject, deleteObject } from '../steps/objects.ts';
 import type { DeleteRequest } from './drill.ts';
+import { lastBackupOf } from './last-backup.ts';
 import { ownFacts } from './notes.ts';
 import { type CreateCluster, type RestoreFacts, type Source, sizeIn, type Target } from './plan.ts';
 import { planner } from './planner.ts';
@@ -115,7 +114,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const { preset: _preset, ...values } = (cluster?.['spec'] ?? {}) as { preset?: string };
     const clusterSpec = cluster?.['spec'] ? values : null;
     const of = cluster ? { name: cluster.metadata.name, uid: cluster.metadata.uid ?? '' } : null;
-    const { smallest = {}, isEachAlone } = copyingOf(kind) ?? {};
+    const { smallest = {}, isEachAlone, isUnpacked } = copyingOf(kind) ?? {};
     return {
       origin,
       apiVersion: apiVersionOf(type),
@@ -124,6 +123,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       smallest,
       of,
       ...(isEachAlone && { isEachAlone }),
+      ...(isUnpacked && { isUnpacked }),
     };
   }
 
@@ -155,8 +155,22 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     if (!cluster) return null;
     const { annotations = {}, uid = '', resourceVersion = '', deletionTimestamp } = cluster.metadata;
     const asked = askedBy(resource);
-    const [begun, next] = [originAnnotation, replacementAnnotation].map((annotation) => {
-      const origin = parseOrigin(annotations[annotation]);
+    const labels = labelsOf({ engine: database.name, namespace: key.namespace, name });
+    const [claims, pods] = await Promise.all(
+      [resourceTypes.claim, resourceTypes.pod].map((each) =>
+        kube.list(each, { namespace: key.namespace, labels, signal }),
+      ),
+    );
+    // `kubectl replace` wipes the annotations of the cluster and of this Restore. The PVCs still tell that it is done.
+    const onClaims = claims?.items.flatMap(
+      (claim) => (controllerOf(claim) && claim.metadata.annotations?.[originAnnotation]) || [],
+    );
+    const texts = [
+      annotations[originAnnotation] ?? (replace ? onClaims?.[0] : undefined),
+      annotations[replacementAnnotation],
+    ];
+    const [begun, next] = texts.map((text) => {
+      const origin = parseOrigin(text);
       return origin === 'damaged' ? undefined : origin;
     });
     // From which backup it gets to a moment does not matter, and older ones go.
@@ -171,19 +185,15 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       return !replace || isNamed(origin, asked);
     };
     const later = [next, begun].find((origin) => origin && isLater(origin, asked));
-    const labels = labelsOf({ engine: database.name, namespace: key.namespace, name });
-    const [claims, pods] = await Promise.all(
-      [resourceTypes.claim, resourceTypes.pod].map((each) =>
-        kube.list(each, { namespace: key.namespace, labels, signal }),
-      ),
-    );
     const notes = parseNotes(annotations[notesAnnotation], Number.POSITIVE_INFINITY);
+    const warning = database.copying?.warning?.(cluster['spec'] ?? {});
     const serves = isAvailable(cluster);
     const formed = notes.state === 'recorded' && isOpen(notes.notes);
     return {
       ...{ uid, resourceVersion, isDeleting: deletionTimestamp !== undefined, serves },
       ...{ isOurs: isOurs(begun), isReplaced: isOurs(next) },
       ...(replace && begun && begun.restore !== asked.restore && { wasBefore: true as const }),
+      ...(warning && { warning }),
       ...(later && { laterBackup: later.folder }),
       ...pullSecretsOf(pods?.items ?? []),
       mayEnd: claims?.items.length !== 0 || !serves,
@@ -256,32 +266,6 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       return { outcome: 'moved', detail: 'there is a cluster of that name by now' };
     }
   }
-}
-
-/**
- * The last backup of the cluster that was complete by then. One of a single member is no beginning for the log of all, and one that has a
- * place or a key of its own has no log beside it that can be read with it.
- */
-async function lastBackupOf(
-  { kind, name }: NonNullable<RestoreSpec['of']>,
-  at: string,
-  type: ResourceType | undefined,
-  { key, kube, signal }: ObserveContext,
-): Promise<string | undefined> {
-  const { items } = await kube.list(backupType, { namespace: key.namespace, signal });
-  const whose = type && (await kube.get(type, key.namespace, name, signal));
-  const place = ((whose?.['spec'] ?? {}) as { backup?: Partial<BackupPlace> }).backup;
-  const found = items.flatMap((backup) => {
-    const { cluster, member, to, encryption } = backup['spec'] as BackupSpec;
-    const isBesideLog =
-      (to === undefined || isDeepStrictEqual(to, place?.to)) &&
-      (encryption === undefined || isDeepStrictEqual(encryption, place?.encryption));
-    const { ended } = backupNotesOf(backup) ?? {};
-    const isOfIt = cluster.kind === kind && cluster.name === name && member === undefined;
-    const isInTime = ended?.complete && Date.parse(ended.at) <= Date.parse(at);
-    return isOfIt && isInTime && isBesideLog ? [{ name: backup.metadata.name, endedAt: ended.at }] : [];
-  });
-  return found.sort((a, b) => (a.endedAt < b.endedAt ? -1 : 1)).at(-1)?.name;
 }
 
 const isAvailable = (cluster: KubeObject): boolean =>

@@ -51,6 +51,7 @@ export interface FoundSource {
   /** See `Copying`. */
   smallest: object;
   isEachAlone?: true;
+  isUnpacked?: true;
   /** The cluster that it is of, if that is still there. */
   of: { name: string; uid: string } | null;
   /** It is of this member alone, as the others were lost. */
@@ -82,6 +83,8 @@ export interface Target {
   size?: string | undefined;
   /** With what the images of its members are pulled. */
   imagePullSecrets?: object[];
+  /** What the restore cannot keep. */
+  warning?: string;
   /** How to come to them, where a drill reads what they have. */
   members?: ClusterFact | null;
 }
@@ -98,6 +101,14 @@ export function plan(
   nowMs: number,
   asking: Asking = { engine: engineName, resource: restoreResource },
 ): Plan {
+  const decided = decide(spec, facts, nowMs, asking);
+  const message = facts.target.ok ? facts.target.value?.warning : undefined;
+  if (message === undefined || !decided.status) return decided;
+  const warning = { type: 'Warning', status: 'True', reason: 'RestoreLimited', message } as const;
+  return { ...decided, status: { ...decided.status, conditions: [...decided.status.conditions, warning] } };
+}
+
+function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: number, asking: Asking): Plan {
   const { source, target, resource } = facts;
   if (spec === undefined || resource === null)
     return {
@@ -161,7 +172,7 @@ function created(
     // A member that finds it damaged tries again for ever, and nobody looks at the members of a drill.
     command: spec.drill ? ('verify' as const) : ('reach' as const),
     origin,
-    size: sizeIn(wanted),
+    size: origin.at === undefined ? undefined : sizeIn(wanted),
     untouched: `there is no ${name} yet`,
   };
   const reader = { ...looking, clusterName: name, imagePullSecrets: pod?.imagePullSecrets };

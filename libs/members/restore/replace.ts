@@ -21,7 +21,7 @@ export interface ReplaceData {
 export function replaced(
   spec: RestoreSpec,
   facts: Asked,
-  { origin, kind, of, member, isEachAlone }: FoundSource,
+  { origin, kind, of, member, isEachAlone, isUnpacked }: FoundSource,
   { uid, resourceVersion, mayEnd, serves, size, laterBackup, imagePullSecrets }: Target,
   nowMs: number,
   asking: Asking,
@@ -53,7 +53,12 @@ export function replaced(
     const action = `To give it up, delete ${name}, and restore the backup without spec.cluster.replace`;
     return over(facts, 'NoClaims', `${evidence}. ${action}`);
   }
-  const verifying = { command: 'verify' as const, origin, size, untouched: `${name} is as it was` };
+  const verifying = {
+    command: 'verify' as const,
+    origin,
+    size: isUnpacked || origin.at !== undefined ? size : undefined,
+    untouched: `${name} is as it was`,
+  };
   const found = verified(facts, { ...verifying, clusterName: name, imagePullSecrets }, nowMs, asking);
   if ('plan' in found) return found.plan;
   const why = `${kind} ${name}: the backup is whole, and replaces what it has`;

@@ -24,7 +24,7 @@ export interface Verifying extends Pick<JobPod, 'clusterName' | 'imagePullSecret
   /** Where the same pod then loads it. */
   into?: LoadJob['into'];
   origin: Origin;
-  /** How large the volume of each member is, as the spec says it. */
+  /** How large the volume of each member is, as the spec says it; `undefined` if room is not checked. */
   size: string | undefined;
   /** What is true of the cluster where this fails, in a sentence. */
   untouched: string;
@@ -92,7 +92,7 @@ function verify(
   const job = {
     ...sourceOf(origin),
     ...(into && { into, notAfterMs: resource.createdAtMs + longestWaitMs }),
-    ...(origin.at !== undefined && roomBytes !== undefined && { roomBytes }),
+    ...(roomBytes !== undefined && { roomBytes }),
   };
   const object = jobPod({
     ...{ image: origin.image, job, place: origin, ...wanted },

@@ -4,11 +4,14 @@ import { type ClaimFact, isKept, type OwnedFact } from '../facts/facts.ts';
 import { keepClaim } from '../keep-until.ts';
 import { nameProblem } from '../names.ts';
 import { hasBegun, isOpen, type Notes } from '../notes.ts';
+import { claimSizeOf } from '../objects/made-with.ts';
 import { fateOf, notesOn, takeClaim } from '../outliving.ts';
+import { amountOf } from '../quantity.ts';
 import { mendServices } from '../standing.ts';
 import { recordNotes } from '../steps/plan.ts';
-import { byName, highestNumber, type Situation, type World } from '../world.ts';
+import { byName, type Decided, highestNumber, type Situation, type World } from '../world.ts';
 import { deletions, firstTier } from './death.ts';
+import { afterRestore, withRestoredUids } from './restored-namespace.ts';
 
 /** What comes before anything is done for a cluster, whatever its database. */
 
@@ -38,6 +41,16 @@ export const badName: Situation = {
   },
 };
 
+/** `500m` is half a byte. A cluster that has volumes goes on: some provisioners ignore the size. */
+export function sizeRefused({ template, facts, notes }: World): Decided | undefined {
+  const size = claimSizeOf(template) ?? '';
+  const hasClaims = facts.claims.ok && facts.claims.value.length > 0;
+  if (notes?.formed || hasClaims || (amountOf(size) ?? Number.POSITIVE_INFINITY) >= 2 ** 20) return undefined;
+  const evidence = `${template.paths.claim}: a size of "${size}" is less than 1Mi`;
+  const action = `write it with a unit, e.g. ${/^[1-9]\d*m$/.test(size) ? `${size.slice(0, -1)}Mi` : '10Gi'}`;
+  return { message: evidence, blocked: { rule: 'a volume has room for a database', evidence, action } };
+}
+
 /** Its cluster runs already, by the hands of the operator whose API this is: another would begin beside it, and empty. */
 export const runByAnother: Situation = {
   reason: 'RunByAnother',
@@ -64,6 +77,8 @@ export const runByAnother: Situation = {
 export const predecessorLeft: Situation = {
   reason: 'PredecessorLeft',
   decide({ facts, resource, rules }) {
+    const restored = afterRestore(facts);
+    if (restored) return restored;
     const orphans = firstTier(facts, isOrphan);
     if (orphans) {
       const names = orphans.objects.map((object) => `${orphans.type} ${object.name}`).join(', ');
@@ -73,7 +88,8 @@ export const predecessorLeft: Situation = {
         blocked: {
           rule: 'what this resource does not own is neither used nor deleted',
           evidence: `${names}: no owner reference to a resource of kind ${rules.resource.kind}`,
-          action: 'save what you need of them; then delete them, or remove their labels',
+          action:
+            'choose another name for this cluster. Or save what you need of them, and then delete them or remove their labels',
         },
         requeueAfterMs: 10_000,
       };
@@ -141,7 +157,7 @@ export const dataFound: Situation = {
         ...waits,
       };
     }
-    const found = notesOn(cluster.name, left);
+    const found = withRestoredUids(notesOn(cluster.name, left), left);
     const why = 'it has the data of the deleted cluster of this name';
     return {
       message: `${why}: ${names}`,

@@ -51,3 +51,13 @@ export const configTaken: Situation = {
     return { message: `${what} has changed: ${pods.length} members take it`, steps };
   },
 };
+
+/** A member that crashes gets changed settings at once, whatever else waits: they may be the cure. */
+export const configCorrected: Situation = {
+  reason: configTaken.reason,
+  decide(world) {
+    const wanted = settingsIn(world.template.config?.text ?? '');
+    const pods = world.pods.filter((pod) => hasEnded(pod) && settingsIn(pod.config ?? '') !== wanted);
+    return configTaken.decide({ ...world, pods });
+  },
+};

@@ -20,6 +20,8 @@ export function goneDecision(facts: Facts, nowMs: number): Decided {
   const uid = facts.resource?.uid;
   const isOwn = ({ ownerUid }: OwnedFact) => (uid === undefined ? ownerUid !== null : ownerUid === uid);
   const claims = facts.claims.ok ? facts.claims.value.filter(isOwn).sort(byName) : [];
+  if (uid === undefined && claims.some(({ isRestored }) => isRestored))
+    return { message: 'the PVCs were restored, and wait for their resource' };
   const isOrphaned =
     uid === undefined && firstTier({ ...facts, claims: nothing }, ({ ownerUid }) => ownerUid === null);
   if (isOrphaned && claims.length > 0) {

@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Blocked, Step } from '../../engine/contract.ts';
+import { labels } from '../../kube/object.ts';
 import { metadata, ownerReference } from '../objects/owned.ts';
 import { withNotes } from '../outliving.ts';
 import { passwordLine, passwordSecretName } from '../password.ts';
 import type { KeepPassword, SetPassword } from '../steps/password.ts';
-import type { Situation, World } from '../world.ts';
+import type { Decided, Situation, World } from '../world.ts';
 
 /** The password of a cluster: made before its first member, and changed while all of them serve. */
 
@@ -55,6 +56,17 @@ const taken = ({ cluster }: World): Blocked => ({
     'put the password for clients into a Secret of another name, name that in the spec, and delete this one',
 });
 
+const foreign = ({ cluster, rules }: World): Decided => {
+  const name = passwordSecretName(cluster.name);
+  const label = `kubectl label secret ${name} ${labels.engine}=${rules.name} ${labels.cluster}=${cluster.name}`;
+  const blocked: Blocked = {
+    rule: 'a Secret that Quorate has not made is not changed',
+    evidence: `this cluster keeps its password in a Secret ${name}, and somebody else has made one of that name`,
+    action: `choose another name for this cluster. If the Secret is meant for it, and Quorate may write to it: ${label}`,
+  };
+  return { message: blocked.evidence, blocked, requeueAfterMs: 2000 };
+};
+
 export const passwordMissing: Situation = {
   reason: 'PasswordMissing',
   decide(world) {
@@ -64,6 +76,10 @@ export const passwordMissing: Situation = {
       const blocked = taken(world);
       return { message: blocked.evidence, blocked, requeueAfterMs: 2000 };
     }
+    // Clients may have it as it is. The key of members is Quorate's to make.
+    const isMisused =
+      fact?.isOutdated || (world.template.password?.members === 'only' && !world.notes?.formed);
+    if (fact?.isForeign && isMisused && holders.length === 0) return foreign(world);
     if (fact !== null) return undefined;
     // Where no client has it, members get another one, as other settings.
     const isNeeded = world.template.password?.members !== 'only';
@@ -87,6 +103,7 @@ export const passwordChanging: Situation = {
     const fact = factOf(world);
     const { config } = world.template;
     if (!fact || (fact.other === null && !fact.isOutdated)) return undefined;
+    if (fact.isForeign) return foreign(world);
     const late = world.pods.filter((pod) => pod.config !== config?.text).map(({ name }) => name);
     if (late.length > 0) return undefined;
     const why = stages[fact.other ?? 'first'];

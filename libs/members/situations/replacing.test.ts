@@ -11,5 +11,5 @@ test('where only the pod is left that keeps the log, its node may be lost: what 
     ...{ resource: { replacement: { folder: 'in/it' } }, pods: [], claims: [], budgets: [] },
     facts: { log: { ok: true, value: { pod } } },
   } as unknown as World;
-  assert.match(replacing.decide(world)?.message ?? '', /kubectl delete pod orders-log --force/);
+  assert.match(replacing.decide(world)?.message ?? '', /kubectl -n default delete pod orders-log --force/);
 });

@@ -36,7 +36,7 @@ export const replacing: Situation = {
       // Of a node that is lost, Kubernetes takes no pod away by itself. The log that this one may go on with is of the life before.
       const message =
         keeper && left.length === 1
-          ? `${why}: first pod ${keeper.name} ends; if its node is gone, kubectl delete pod ${keeper.name} --force`
+          ? `${why}: first pod ${keeper.name} ends; if its node is gone, kubectl -n ${world.cluster.namespace} delete pod ${keeper.name} --force`
           : `${why}: first ${pods.length} members end, and their claims are put aside`;
       return {
         message,

@@ -3,6 +3,7 @@ import { type ClaimFact, isFinished, isKept, type PodFact } from '../facts/facts
 import { templateOf } from '../member-template.ts';
 import { memberNumber } from '../names.ts';
 import { claimMadeFor, claimSizeOf, podMadeFor } from '../objects/made-with.ts';
+import { isSameAmount } from '../quantity.ts';
 import { createClaim, deletePod, deleteUnused, recordNotes, setImage } from '../steps/plan.ts';
 import { lowestVersion } from '../versions.ts';
 import { claimOfPod, type Situation, type World } from '../world.ts';
@@ -134,7 +135,8 @@ const isOutdated = (world: World, pod: PodFact): boolean =>
 function isOutdatedClaim(world: World, claim: ClaimFact): boolean {
   const template = templateOf(world, claim);
   const { name, phase, deleting, madeFor, size } = claim;
-  const isOfSize = size === (claimSizeOf(template) ?? null);
+  // Kubernetes rewrites a quantity: 1.5Gi comes back as 1536Mi.
+  const isOfSize = isSameAmount(size ?? '', claimSizeOf(template) ?? '');
   const isAsAsked = madeFor === null || (madeFor === claimMadeFor(template) && isOfSize);
   if (phase !== 'Pending' || deleting || isAsAsked) return false;
   return world.pods.every((pod) => pod.claimName !== name || isUnscheduled(pod));

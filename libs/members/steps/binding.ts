@@ -1,7 +1,12 @@
 import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
 import { type KubeObject, type ObjectMeta, resourceTypes } from '../../kube/object.ts';
-import { type Address, bindingEntries, changedAtAnnotation, portChangedAtAnnotation } from '../binding.ts';
-import { ownerOf } from '../objects/owned.ts';
+import {
+  type Address,
+  bindingEntries,
+  changedAtAnnotation,
+  isBindingOf,
+  portChangedAtAnnotation,
+} from '../binding.ts';
 import { dataOf, entriesOf, passwordSecretName, versionOf } from '../password.ts';
 import type { Rules } from '../rules.ts';
 import type { CertificateFiles } from '../tls.ts';
@@ -52,7 +57,7 @@ export const applyBinding =
         context,
       );
     }
-    if (ownerOf(rules, present)?.name !== key.name)
+    if (!isBindingOf(rules, key, present))
       return { outcome: 'nothing', detail: 'it is not of this cluster, and is left alone' };
     const { uid = '' } = present.metadata;
     const before = Object.keys((present['data'] ?? {}) as object).map((entry) => [entry, null]);

@@ -3,9 +3,9 @@ import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import { type KubeObject, type ObjectMeta, resourceTypes } from '../../kube/object.ts';
 import { type IssuerRef, issuerAnnotation } from '../issuer.ts';
-import { isOfEarlier } from '../objects/owned.ts';
+import { isMadeFor, isOfEarlier } from '../objects/owned.ts';
 import { dataOf, entriesOf } from '../password.ts';
-import { createObject, deleteObject, patchSeen } from './objects.ts';
+import { createObject, deleteObject, nameTaken, patchSeen } from './objects.ts';
 
 export interface IssueCertificate {
   /** Of the Secret that has the authority with its key, which no pod gets. */
@@ -89,13 +89,22 @@ export const changeIssuer =
   };
 
 async function authorityFor(
-  { authority: metadata, nowMs, mayBegin, renewsAuthority }: IssueCertificate,
+  { authority: metadata, certificate: ofMembers, nowMs, mayBegin, renewsAuthority }: IssueCertificate,
   context: ActContext,
 ): Promise<Authority | StepOutcome> {
   const { kube, key, signal } = context;
-  const present = await kube.get(resourceTypes.secret, key.namespace, metadata.name, signal);
-  const isEarlier = present && isOfEarlier(present, metadata.ownerReferences?.[0] ?? {});
-  const { 'tls.crt': certificate, 'tls.key': before } = entriesOf(isEarlier ? undefined : present);
+  const [owner] = metadata.ownerReferences ?? [];
+  const [present, issued] = await Promise.all(
+    [metadata, ofMembers].map(async ({ name }) => {
+      const secret = await kube.get(resourceTypes.secret, key.namespace, name, signal);
+      return secret && !isOfEarlier(secret, owner ?? {}) ? secret : undefined;
+    }),
+  );
+  const { 'tls.crt': certificate, 'tls.key': before } = entriesOf(present);
+  if (issued && !isMadeFor(issued, key, owner?.uid)) throw nameTaken('secret', ofMembers.name);
+  // A CA that a person has put back is known by the certificates that it has signed.
+  const isTrusted = certificate !== undefined && certificate === entriesOf(issued)['ca.crt'];
+  if (present && !isTrusted && !isMadeFor(present, key, owner?.uid)) throw nameTaken('secret', metadata.name);
   if (certificate !== undefined && before !== undefined && !renewsAuthority)
     return authorityOf({ certificate, key: before });
   if (before === undefined && !mayBegin)
@@ -116,9 +125,14 @@ async function keep(
   const data = dataOf(entries);
   const present = await kube.get(resourceTypes.secret, key.namespace, metadata.name, signal);
   const owner = metadata.ownerReferences?.[0]?.uid;
-  if (present?.metadata.ownerReferences?.some(({ uid }) => uid === owner)) {
-    const { uid, resourceVersion } = present.metadata;
-    return patchSeen('secret', metadata.name, { metadata: { uid, resourceVersion }, data }, context);
+  if (present && isMadeFor(present, key, owner)) {
+    const { uid, resourceVersion, ownerReferences = metadata.ownerReferences } = present.metadata;
+    return patchSeen(
+      'secret',
+      metadata.name,
+      { metadata: { uid, resourceVersion, ownerReferences }, data },
+      context,
+    );
   }
   const object: KubeObject = { apiVersion: 'v1', kind: 'Secret', type: 'kubernetes.io/tls', metadata, data };
   return createObject({ type: 'secret', object }, context);

@@ -1,5 +1,6 @@
 import type { ActContext, StepOutcome } from '../../engine/contract.ts';
 import { labels, type OwnerReference, ownerAnnotation } from '../../kube/object.ts';
+import { seenAnnotation } from '../objects/claim.ts';
 import { patchSeen } from './objects.ts';
 
 /** The very claim that was seen, if nothing of it has changed since. */
@@ -18,7 +19,8 @@ export interface TakeClaim {
 /** Makes it a claim of this cluster, which outlives it. */
 export function takeClaim(args: TakeClaim, context: ActContext): Promise<StepOutcome> {
   const { name, ...seen } = args;
-  const metadata = { ...seen, labels: { ...seen.labels, [labels.keepUntil]: null } };
+  const annotations = { ...seen.annotations, [seenAnnotation]: seen.uid };
+  const metadata = { ...seen, annotations, labels: { ...seen.labels, [labels.keepUntil]: null } };
   return patchSeen('claim', name, { metadata }, context);
 }
 

@@ -1,7 +1,8 @@
 import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
-import { sortedJson } from '../../engine/digest.ts';
-import { resourceTypes } from '../../kube/object.ts';
-import { configAnnotation } from '../objects/pod.ts';
+import { digest, sortedJson } from '../../engine/digest.ts';
+import { QuorateError } from '../../errors/catalogue.ts';
+import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
+import { configAnnotation, configOutcomeAnnotation } from '../objects/pod.ts';
 import { type MemberTls, tlsAnnotation } from '../tls.ts';
 import { patchSeen } from './objects.ts';
 
@@ -13,6 +14,13 @@ export interface TakeConfig {
   text: string;
   /** How it speaks TLS from then on, where it can turn to that while it runs. */
   tls?: MemberTls;
+}
+
+function runOf({ metadata, status }: KubeObject): string | undefined {
+  const { containerStatuses = [] } = (status ?? {}) as {
+    containerStatuses?: { name: string; containerID?: string }[];
+  };
+  return containerStatuses.find(({ name }) => name === metadata.labels?.[labels.engine])?.containerID;
 }
 
 /**
@@ -28,9 +36,23 @@ export function takeConfig(
     if (pod?.metadata.uid !== uid || pod.metadata.deletionTimestamp !== undefined)
       return { outcome: 'moved', detail: 'the pod is another one by now, or is being deleted' };
     const before = pod.metadata.annotations?.[configAnnotation] ?? '';
-    const taken = ip === null ? undefined : await take(ip, text, signal, before);
+    const run = runOf(pod);
+    let taken: unknown;
+    try {
+      taken = ip === null ? undefined : await take(ip, text, signal, before);
+    } catch (error) {
+      // The next plan reads it, see working-config.ts.
+      if (error instanceof QuorateError && !error.retryable && run) {
+        const annotations = {
+          [configOutcomeAnnotation]: `${run} ${digest(text)} ${error.message.slice(0, 500)}`,
+        };
+        await patchSeen('pod', name, { metadata: { uid, annotations } }, context);
+      }
+      throw error;
+    }
     const annotations = {
       [configAnnotation]: taken ?? text,
+      [configOutcomeAnnotation]: ip === null && run ? run : null,
       ...(tls && { [tlsAnnotation]: sortedJson(tls) }),
     };
     return patchSeen('pod', name, { metadata: { uid, annotations } }, context);

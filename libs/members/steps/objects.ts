@@ -93,7 +93,7 @@ const done = ({ kind, metadata: { name, uid = '' } }: KubeObject): StepOutcome =
 const hasSameOwner = (present: KubeObject, wanted: KubeObject): boolean =>
   controllerOf(present)?.uid === controllerOf(wanted)?.uid;
 
-const nameTaken = (type: string, name: string): QuorateError =>
+export const nameTaken = (type: string, name: string): QuorateError =>
   new QuorateError('NAME_TAKEN', `${type} ${name} exists and is not of this cluster`, { type, name });
 
 /** Creates the object. One that this cluster already owns under that name is as good; anybody else's is not. */

@@ -1,4 +1,6 @@
 import type { Step } from '../../engine/contract.ts';
+import { sortedJson } from '../../engine/digest.ts';
+import { originAnnotation } from '../backup/origin.ts';
 import { type ClaimFact, isKept, type PodFact } from '../facts/facts.ts';
 import { templateFor } from '../member-template.ts';
 import { memberName } from '../names.ts';
@@ -49,6 +51,9 @@ export function createClaim(world: World, number: number): Step[] {
     ? undefined
     : memberClaim(rules, cluster, templateFor(world, number), number, notes);
   if (!claim) return [];
+  const { origin } = world.resource;
+  if (origin && origin !== 'damaged')
+    claim.metadata.annotations = { ...claim.metadata.annotations, [originAnnotation]: sortedJson(origin) };
   const args: CreateObject = { type: 'claim', object: claim };
   const why = `claim ${claim.metadata.name}: keeps the data of the member`;
   return [{ step: 'createClaim', subject: claim.metadata.name, why, args }];

@@ -38,6 +38,11 @@ export const dormantRights: readonly DormantRight[] = [
     verb: 'get',
     reason: 'Only where a claim that is to be made turns out to be there, after a pass that was cut off.',
   },
+  ...[
+    { resource: 'events', verb: 'list', reason: 'Only where a pod or a PVC has been waiting for 20 s.' },
+    { resource: 'persistentvolumes', verb: 'get', reason: 'Only where a pod with a PVC is unschedulable.' },
+    { resource: 'nodes', verb: 'list', reason: 'Only where a pod with a local volume is unschedulable.' },
+  ].map((right) => ({ ...worker, apiGroup: '', ...right })),
   ...['create', 'patch'].map((verb) => ({
     ...{ ...worker, apiGroup: '', resource: 'secrets', verb },
     reason: 'Only where a cluster asks for a password, or for another one.',

@@ -29,6 +29,10 @@
   value: "8080"
 - name: NATS_URL
   value: {{ .Values.nats.url | default (include "quorate.bundledUrl" (list . "nats" 4222)) | quote }}
+{{- with .Values.nats.streamPrefix }}
+- name: NATS_STREAM_PREFIX
+  value: {{ . | quote }}
+{{- end }}
 {{- with .Values.nats.auth }}
 {{- include "quorate.secretSetting" (list "NATS_USER" .existingSecret .userKey) }}
 {{- include "quorate.secretSetting" (list "NATS_PASSWORD" .existingSecret .passwordKey) }}

@@ -1,5 +1,9 @@
 {{- define "quorate.worker.rules" }}
 {{- include "quorate.worker.engineRules" . }}
+# To say why a pod does not start, or a volume does not grow.
+- apiGroups: [""]
+  resources: [events]
+  verbs: [list]
 {{- if and .Values.usage.everyMinutes (eq .Values.channel "main") }}
 # To note what members use.
 - apiGroups: [metrics.k8s.io]

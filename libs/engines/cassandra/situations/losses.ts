@@ -143,7 +143,7 @@ export const placeGivenUp: Situation<World> = {
     const [lost] = world.ring.lost;
     const [member] = world.ring.members;
     if (!lost || !member || isMixed(world)) return undefined;
-    const why = `${lost.name ?? lost.ip}: its data is gone, and nobody is wanted in its place, so the others take over its part${sentSoFar(world.ring)}; if that lasts for hours, kubectl delete pod ${member.name}, and it begins anew`;
+    const why = `${lost.name ?? lost.ip}: its data is gone, and nobody is wanted in its place, so the others take over its part${sentSoFar(world.ring)}; if that lasts for hours, kubectl -n ${world.cluster.namespace} delete pod ${member.name}, and it begins anew`;
     return command(member.pod, `removenode ${lost.id}`, why);
   },
 };

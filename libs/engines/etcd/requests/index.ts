@@ -3,6 +3,7 @@ import { patchAsRead } from '../../../engine/patch.ts';
 import { resourceTypeOf } from '../../../kube/definition.ts';
 import type { KubeObject } from '../../../kube/object.ts';
 import { backupEngine } from '../../../members/backup/engine.ts';
+import { stepsOn } from '../../../members/backup/steps.ts';
 import { timeOf } from '../../../members/facts/objects.ts';
 import { notesAnnotation } from '../../../members/notes.ts';
 import { restoreEngine } from '../../../members/restore/engine.ts';
@@ -42,7 +43,7 @@ const etcdBackup = ({
     isOver: isOver(context.resource),
     finalizers: finalizersOf(context.resource),
   }),
-  steps: { ...steps, recordNotes: recordNotes(etcdBackupResource), letGo },
+  steps: { ...steps, ...stepsOn(etcdBackupResource), letGo },
 });
 
 const etcdRestore = ({

@@ -2,7 +2,7 @@ import type { Blocked } from '../../../engine/blocked.ts';
 import { renewing } from '../../../members/situations/order.ts';
 import { minorOf, partsOf } from '../../../members/versions.ts';
 import type { Situation } from '../../../members/world.ts';
-import type { World } from '../group.ts';
+import { electableIn, type World } from '../group.ts';
 import { handOver, setFeatures } from '../plan-steps.ts';
 import { canRun, wantedFeatures } from '../said.ts';
 
@@ -16,6 +16,17 @@ export const rolling: Situation<World> = {
     const decided = renewing.decide(world);
     const step = decided?.steps?.find(({ disruptive }) => disruptive);
     if (!primary || members.length === 1 || step?.subject !== primary.name) return decided;
+    const { passive } = world.set ?? {};
+    if (passive && electableIn(world).every((name) => name === primary.name)) {
+      const evidence = `${primary.name} is to restart, and all other voters have priority 0: ${passive.join(', ')}`;
+      const action = `give one of them a priority with rs.reconfig(); or accept a pause: kubectl delete pod ${primary.name}`;
+      const blocked: Blocked = {
+        rule: 'a primary steps down only if another member can be elected',
+        evidence,
+        action,
+      };
+      return { message: evidence, blocked, requeueAfterMs: 10_000 };
+    }
     const why = `${primary.name} hands over before it restarts`;
     return { message: why, steps: [handOver(primary, why)], requeueAfterMs: 500 };
   },

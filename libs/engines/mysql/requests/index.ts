@@ -5,7 +5,7 @@ import { backupEngine } from '../../../members/backup/engine.ts';
 import type { BackupFacts } from '../../../members/backup/facts.ts';
 import { backupNotesOf, readAs } from '../../../members/backup/notes.ts';
 import { clusterFact, jobPodsOf, ownImage } from '../../../members/backup/observe.ts';
-import { createRequest } from '../../../members/backup/steps.ts';
+import { createRequest, stepsOn } from '../../../members/backup/steps.ts';
 import { timeOf } from '../../../members/facts/objects.ts';
 import { notesAnnotation } from '../../../members/notes.ts';
 import { answer } from '../../../members/observe.ts';
@@ -59,7 +59,7 @@ function mysqlBackup(mysql: Engine): Engine<MysqlBackupSpec, BackupFacts> {
       // Its file is one for MySQL's own tools, so the key for the cluster's other backups does not count.
       return found ? { ...facts, cluster: { ok: true, value: { ...found, place: null } } } : facts;
     },
-    steps: { ...steps, recordNotes: recordNotes(mysqlBackupResource) },
+    steps: { ...steps, ...stepsOn(mysqlBackupResource) },
   };
 }
 

@@ -53,8 +53,13 @@ function world() {
   const jobs = () => kube.kept(resourceTypes.pod).filter(({ metadata }) => metadata.name !== 'shop-1');
   /** Its pods end with these last words. */
   const end = (phase: string, words: object) => {
-    const terminated = { message: JSON.stringify(words), finishedAt: '2026-12-25T03:05:00Z' };
-    for (const pod of jobs()) pod['status'] = { phase, containerStatuses: [{ state: { terminated } }] };
+    const terminated = {
+      exitCode: phase === 'Succeeded' ? 0 : 1,
+      message: JSON.stringify(words),
+      finishedAt: '2026-12-25T03:05:00Z',
+    };
+    for (const pod of jobs())
+      pod['status'] = { phase, containerStatuses: [{ name: 'backup', state: { terminated } }] };
   };
   const backups = () => kube.kept(resourceTypeOf(backup.resource)).map(({ metadata }) => metadata.name);
   return { kube, put, pass, jobs, end, backups };

@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { isEnding } from '../../../members/facts/facts.ts';
 import { renew } from '../../../members/renewal.ts';
 import type { Situation } from '../../../members/world.ts';
+import { ownRole } from '../account.ts';
 import { copying, isLeading, isLiving, namesOf, type World } from '../group.ts';
-import { beginAnew, confirmationsFor, confirmBy, copiesSecured, follow } from '../plan-steps.ts';
+import { beginAnew, confirmationsFor, confirmBy, copiesSecured, follow, processOf } from '../plan-steps.ts';
 import { nobodyEver, type ServerFact } from '../said.ts';
 import { renewalIn } from './rolling.ts';
 
@@ -23,6 +24,26 @@ export const deposed: Situation<World> = {
       ...(renewal ? [renew(world, server.pod, renewal, why)] : []),
     ];
     return { message: why, steps, requeueAfterMs: 500 };
+  },
+};
+
+/** Before any replica is told to log in with it. The primary first: the others get the role from it. */
+export const accountMissing: Situation<World> = {
+  reason: 'AccountRestored',
+  decide({ primary, replicas }) {
+    if (!isLeading(primary)) return undefined;
+    const lacking = [primary, ...replicas.filter(isLiving)].filter(
+      ({ said, pod }) => said.lacksAccount && !pod.deleting,
+    );
+    if (lacking.length === 0) return undefined;
+    const why = `${namesOf(lacking)}: to let the role ${ownRole} log in and replicate`;
+    const steps = lacking.map((server) => ({
+      step: 'restoreAccount',
+      subject: server.name,
+      why,
+      args: processOf(server),
+    }));
+    return { message: why, steps, requeueAfterMs: 100 };
   },
 };
 

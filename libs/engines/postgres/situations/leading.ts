@@ -1,6 +1,7 @@
 import type { Blocked } from '../../../engine/blocked.ts';
 import { labels } from '../../../kube/object.ts';
 import { whyLeaving } from '../../../members/nodes/state.ts';
+import { signOfLife } from '../../../members/refusals.ts';
 import { giveRole, takeRole } from '../../../members/roles.ts';
 import type { Decided, Situation } from '../../../members/world.ts';
 import {
@@ -60,6 +61,8 @@ export const takingOver: Situation<World> = {
     const hearing = replicas.find(({ said }) => said?.isLinked && said.follows === name);
     // One that is to end lets no client in any more, and may write for minutes before it does.
     const isEnding = primary?.pod?.deleting === true && typeof heirs !== 'string';
+    const alive = signOfLife(world, name);
+    if (alive) return wait(alive, [name], 1000);
     if (hearing && !isHandingOver && !isEnding)
       return wait(`${name} does not answer, but ${hearing.name} hears it`, [name], 250);
 
@@ -81,6 +84,12 @@ export const takingOver: Situation<World> = {
     }
     return promoted(world, heirs.filter(isSettled), `${name}, which ${cause}`);
   },
+};
+
+/** The same as planned, which no alert should take for a loss. */
+export const handingOver: Situation<World> = {
+  reason: 'Switchover',
+  decide: (world) => (isLeading(world.primary) ? takingOver.decide(world) : undefined),
 };
 
 /** The one that has most has all that was confirmed. */

@@ -38,7 +38,7 @@ test('another major version gets all data, and the volumes of before stay until 
   story.edit(before);
   await story.untilWell('VersionRefused');
   const { blocked } = await story.pass();
-  assert.match(blocked?.action ?? '', /kubectl annotate .*quorate.io\/back-to=15.18/);
+  assert.match(blocked?.action ?? '', /kubectl -n default annotate .*quorate.io\/back-to=15.18/);
   assert.deepEqual(imagesOf(story), ['17.12', '17.12'], 'nobody has said that it may');
   story.edit(before, { [backToAnnotation]: '15.18' });
   await story.untilWell();

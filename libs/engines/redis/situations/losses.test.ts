@@ -27,7 +27,9 @@ test('where most primaries are lost, the resource says how the newest replica of
   });
   assert.equal(heirs.length, 2);
   for (const heir of heirs)
-    assert.ok(blocked?.action.includes(`kubectl exec ${heir} -- redis-cli cluster failover takeover`));
+    assert.ok(
+      blocked?.action.includes(`kubectl -n default exec ${heir} -- redis-cli cluster failover takeover`),
+    );
 });
 
 test('where no node answers, the resource says why', async () => {

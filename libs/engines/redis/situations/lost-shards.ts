@@ -73,7 +73,8 @@ export function lostRule({ rules, cluster, ring }: World, lost: Shard[]): Blocke
     rule: 'slots whose keys are lost are given to nobody before a person says so',
     evidence: `no pod and no claim is left of ${lost.length} of ${ring.shards.length} shards (${nodes}), which had the keys of ${slots} of ${slotCount} slots; clients get errors for ${ring.isWhole ? 'these' : 'all'} keys`,
     action: [
-      'restore a claim of each, with its name, labels and ownerReferences of before',
+      'restore a backup, with a Restore that has spec.cluster.replace',
+      'or restore a claim of each, with its name, labels and annotations of before',
       `or accept that these keys are lost: quorate recover ${rules.name}/${namespace}/${name}`,
       `or kubectl annotate ${rules.resource.singular} ${name} -n ${namespace} --overwrite ${acceptLossAnnotation}=${loss}`,
     ].join('; '),

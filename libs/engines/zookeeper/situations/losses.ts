@@ -80,7 +80,7 @@ export const majorityLost: Situation<World> = {
       blocked: {
         rule: 'no member begins where those that have the data are no majority: the new ones would decide without it',
         evidence,
-        action: `${alone}see which backups there are: quorate recover ${cluster.name}`,
+        action: `${alone}see which backups there are: quorate recover ${cluster.name} -n ${cluster.namespace}`,
       },
       requeueAfterMs: 10_000,
     };

@@ -52,7 +52,6 @@ spec:
                   default: quay.io/coreos/etcd
                   description: The image of the members without its tag; the tag is "v" and the version.
                   type: string
-                  minLength: 1
                 version:
                   default: 3.6.14
                   description: The version of etcd, e.g. "3.6.14".
@@ -67,7 +66,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.

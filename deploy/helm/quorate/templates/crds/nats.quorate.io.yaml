@@ -50,7 +50,6 @@ spec:
                   default: docker.io/library/nats
                   description: "The image without its tag. The tag is <version>-alpine: the start script needs a shell."
                   type: string
-                  minLength: 1
                 members:
                   default: 3
                   description: How many servers there are. Three can lose one of them, five can lose two.
@@ -286,7 +285,7 @@ spec:
                     if absent. With "never", not even a member whose node is deleted is replaced without a
                     request.
                   type: string
-                  pattern: ^(never|[1-9][0-9]{0,5}[smhd])$
+                  pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
                   description: While true, Quorate leaves everything of this cluster as it is.

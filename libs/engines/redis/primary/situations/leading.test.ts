@@ -27,7 +27,7 @@ test('after a power cut a person can choose who leads, where the machine of the 
     else story.node.kill(process.name);
   }
   const { blocked } = await story.live(20);
-  assert.match(blocked?.action ?? '', /kubectl label pod NAME quorate.io\/role=primary/);
+  assert.match(blocked?.action ?? '', /kubectl -n default label pod NAME quorate.io\/role=primary/);
   const chosen = story.podNamed('example-2');
   assert.ok(chosen);
   chosen.metadata.labels = { ...chosen.metadata.labels, [labels.role]: 'primary' };

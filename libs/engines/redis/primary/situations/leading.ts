@@ -1,5 +1,6 @@
 import type { Blocked } from '../../../../engine/blocked.ts';
 import { labels } from '../../../../kube/object.ts';
+import { signOfLife } from '../../../../members/refusals.ts';
 import { giveRole, takeRole } from '../../../../members/roles.ts';
 import { mendServices } from '../../../../members/standing.ts';
 import { recordNotes } from '../../../../members/steps/plan.ts';
@@ -91,6 +92,8 @@ export const primaryLost: Situation<World> = {
     if (!notes?.formed || isLeading(primary)) return undefined;
     if (!leader) return chosenByPerson(world, 'the notes do not say who leads');
     const { name } = leader;
+    const alive = signOfLife(world, name);
+    if (alive) return wait(alive, [name], 1000);
     const hearing = heardBy(primary, replicas);
     if (hearing) return wait(`${name} does not answer, but ${hearing.name} hears it`, [name], 1000);
 
@@ -169,7 +172,7 @@ function chosenByPerson(world: World, evidence: string): Decided {
   const blocked: Blocked = {
     rule: 'a server that may lack confirmed writes leads only when a person says so',
     evidence,
-    action: `look what each has (${namesOf(ring.nodes)}), and choose: kubectl label pod NAME ${labels.role}=${primaryRole}`,
+    action: `look what each has (${namesOf(ring.nodes)}), and choose: kubectl label pod NAME ${labels.role}=${primaryRole}; or restore a backup`,
   };
   return { message: evidence, blocked, requeueAfterMs: 5000 };
 }

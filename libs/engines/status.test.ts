@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
+import type { Plan } from '../engine/contract.ts';
+import { decisionSchema } from '../engine/decision.ts';
+import { runPass } from '../engine/pass.ts';
+import { everything } from '../engine/scope.ts';
+import { standingOf } from '../engine/standing.ts';
+import { type KubeObject, resourceTypes } from '../kube/object.ts';
+import { copying as etcdCopying } from './etcd/copying.ts';
+import { mysqlError } from './mysql/errors.ts';
+import { allSimulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
+
+/** G10: while something is wrong, a condition names the cause. */
+
+const conditionOf = ({ status }: Plan, wanted: string) =>
+  status?.conditions.find(({ type }) => type === wanted);
+
+function warn({ node }: SimulatedCluster, about: KubeObject, reason: string, message: string): void {
+  const metadata = { namespace: 'default', name: `${about.metadata.name}.${reason}` };
+  const involvedObject = { uid: about.metadata.uid };
+  node.kube.put(resourceTypes.event, {
+    apiVersion: 'v1',
+    kind: 'Event',
+    metadata,
+    involvedObject,
+    type: 'Warning',
+    reason,
+    message,
+  });
+}
+
+/** The simulated kubelet would mend what the test has broken. */
+function frozenPass(cluster: SimulatedCluster): Promise<Plan> {
+  cluster.node.tick = () => undefined;
+  return cluster.pass();
+}
+
+for (const name of allSimulated)
+  describe(name, () => {
+    test('a pod that stays in ContainerCreating is explained by its Events, and one that never gets ready is named', async () => {
+      const cluster = simulated(name);
+      await cluster.settle();
+      const pod = cluster.pods().at(-1) ?? assert.fail();
+      const since = new Date(cluster.nowMs()).toISOString();
+      const containerIs = (state: object) => {
+        const conditions = [
+          { type: 'PodScheduled', status: 'True', lastTransitionTime: since },
+          { type: 'Ready', status: 'False', lastTransitionTime: since },
+        ];
+        (cluster.pods().at(-1) ?? pod)['status'] = {
+          phase: 'Pending',
+          conditions,
+          containerStatuses: [{ name: cluster.engine.name, state }],
+        };
+      };
+      containerIs({ waiting: { reason: 'ContainerCreating' } });
+      warn(cluster, pod, 'FailedAttachVolume', 'Multi-Attach error');
+      assert.match(
+        conditionOf(await frozenPass(cluster), 'Degraded')?.message ?? '',
+        /^not ready, and no fault is known yet/,
+      );
+      cluster.skip(3_600_000);
+      const { reason, message = '' } = conditionOf(await frozenPass(cluster), 'Degraded') ?? {};
+      assert.equal(reason, 'PodNotStarting');
+      assert.match(message, /FailedAttachVolume: Multi-Attach error.*kubectl -n default describe pod/);
+      containerIs({ running: { startedAt: since } });
+      assert.equal(conditionOf(await frozenPass(cluster), 'Degraded')?.reason, 'MemberNotReady');
+    });
+
+    test('a volume that does not grow is named, with its error', async () => {
+      const cluster = simulated(name);
+      await cluster.settle();
+      const [claim = assert.fail()] = cluster.node.kube.kept(resourceTypes.claim);
+      claim['spec'] = { ...(claim['spec'] as object), resources: { requests: { storage: '20Gi' } } };
+      claim['status'] = { phase: 'Bound', capacity: { storage: '10Gi' } };
+      warn(cluster, claim, 'VolumeResizeFailed', 'quota of disks exceeded');
+      const plan = await frozenPass(cluster);
+      assert.equal(conditionOf(plan, 'SpecApplied')?.status, 'False');
+      assert.match(
+        conditionOf(plan, 'Degraded')?.message ?? '',
+        RegExp(`^PVC ${claim.metadata.name}: it has 10Gi of 20Gi: VolumeResizeFailed: quota`),
+      );
+    });
+  });
+
+test('a planned switchover of PostgreSQL is no loss of the primary', async () => {
+  const cluster = simulated('postgres');
+  await cluster.settle();
+  cluster.edit({ pod: { labels: { team: 'shop' } } });
+  const reasons = new Set<string>();
+  await cluster.until('all pods are new', ({ reason }) => reasons.add(reason) && reason === 'Healthy');
+  assert.deepEqual([reasons.has('Switchover'), reasons.has('PrimaryLost')], [true, false]);
+});
+
+test('unknown fields of MySQL are named', async () => {
+  const plan = await simulated('mysql', { tls: {}, memebrs: 5 }).settle();
+  assert.match(conditionOf(plan, 'SpecUnderstood')?.message ?? '', /spec\.memebrs, spec\.tls$/);
+});
+
+test("an engine's error comes with its remedy", async () => {
+  const { engine, node } = simulated('mysql');
+  const steps = {
+    ...engine.steps,
+    recordNotes: () => Promise.reject(mysqlError('MYSQL_DIVERGED', 'example-2')),
+  };
+  const decision = await runPass({
+    engine: { ...engine, steps },
+    kube: node.kube,
+    key: { engine: 'mysql', namespace: 'default', name: 'example' },
+    scope: everything,
+    now: node.nowMs,
+    signal: new AbortController().signal,
+    ...{ id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' },
+  });
+  assert.match(
+    JSON.stringify(standingOf(decisionSchema.parse(decision))),
+    /"action":"save what you need of them/,
+  );
+});
+
+test('a restore of an etcd that cannot raise its revision has a warning', () => {
+  assert.match(etcdCopying.warning?.({ version: '3.4.23' }) ?? '', /watches that resume miss events/);
+  assert.equal(etcdCopying.warning?.({}), undefined);
+});

@@ -1,0 +1,77 @@
+import type { Engine } from '../../engine/contract.ts';
+import { engineFor } from '../../members/engine.ts';
+import { anyProgram } from '../../members/simulate/any-program.ts';
+import { type Likeness, type SimulatedNode, simulatedNode } from '../../members/simulate/node.ts';
+import { storyWith } from '../../members/testing/story.ts';
+import { engine as app } from '../app/index.ts';
+import { cassandraBy } from '../cassandra/index.ts';
+import { cassandraLikeness } from '../cassandra/likeness.ts';
+import { etcdBy } from '../etcd/index.ts';
+import { etcdLikeness } from '../etcd/simulate/likeness.ts';
+import { kafkaBy } from '../kafka/index.ts';
+import { kafkaLikeness } from '../kafka/likeness.ts';
+import { mongodbBy } from '../mongodb/index.ts';
+import { mongodbLikeness } from '../mongodb/likeness.ts';
+import { mysqlBy } from '../mysql/index.ts';
+import { mysqlLikeness } from '../mysql/likeness.ts';
+import { reach } from '../nats/index.ts';
+import { planner } from '../nats/planner.ts';
+import { natsRules } from '../nats/rules.ts';
+import { postgresBy } from '../postgres/index.ts';
+import { postgresLikeness } from '../postgres/likeness.ts';
+import { redisBy } from '../redis/index.ts';
+import { groupLikeness } from '../redis/primary/likeness.ts';
+import { redisLikeness } from '../redis/simulate/likeness.ts';
+import { zookeeperBy } from '../zookeeper/index.ts';
+import { zookeeperLikeness } from '../zookeeper/likeness.ts';
+
+/** A cluster of each engine in the simulator, for tests of what must be true of all. */
+
+type Recipe = (node: () => SimulatedNode) => [engine: unknown, likeness: Likeness, spec: object];
+
+const joined = <Some extends Likeness & { connect: unknown }>(
+  by: (connect: Some['connect']) => unknown,
+  likeness: Some,
+  spec: object = {},
+): ReturnType<Recipe> => [by(likeness.connect), likeness, spec];
+
+const recipes = {
+  etcd: () => joined(etcdBy, etcdLikeness(), { size: 3, pod: { persistentVolumeClaimSpec: {} } }),
+  mysql: () => joined(mysqlBy, mysqlLikeness()),
+  postgres: () => joined(postgresBy, postgresLikeness()),
+  redis: (node) => joined((connect) => redisBy(connect, () => node().nowMs()), redisLikeness()),
+  'redis with one shard': (node) =>
+    joined((connect) => redisBy(connect, () => node().nowMs()), groupLikeness(), { shards: 1, replicas: 2 }),
+  zookeeper: (node) =>
+    joined(
+      zookeeperBy,
+      zookeeperLikeness(() => node().disks()),
+    ),
+  kafka: (node) =>
+    joined(
+      kafkaBy,
+      kafkaLikeness(() => node().disks()),
+    ),
+  mongodb: (node) =>
+    joined(
+      mongodbBy,
+      mongodbLikeness(() => node().disks()),
+    ),
+  cassandra: () => joined(cassandraBy, cassandraLikeness()),
+  nats: () =>
+    joined((connect) => engineFor(planner, natsRules, { ...reach, connect }), anyProgram(reach.likeness)),
+  app: () => [app, anyProgram(), { image: 'nginx:1', members: 3, storage: { size: '1Gi', path: '/data' } }],
+} satisfies Record<string, Recipe>;
+
+export type Simulated = keyof typeof recipes;
+
+export const allSimulated = Object.keys(recipes) as Simulated[];
+
+export type SimulatedCluster = ReturnType<typeof storyWith> & { likeness: Likeness };
+
+/** The resource is applied, and no reconcile has run yet. */
+export function simulated(name: Simulated, more: object = {}): SimulatedCluster {
+  const [engine, likeness, spec] = (recipes[name] as Recipe)(() => node);
+  const node: SimulatedNode = simulatedNode((engine as Engine).name, likeness);
+  return { ...storyWith(engine as Engine, node, { ...spec, ...more }), likeness };
+}

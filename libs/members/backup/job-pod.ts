@@ -1,0 +1,81 @@
+import type { ObserveContext } from '../../engine/contract.ts';
+import { type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import { readWarnings } from '../events.ts';
+import { timeOf } from '../facts/objects.ts';
+import type { BackupPodFact } from './facts.ts';
+import { dataRead, failed, taken, verified } from './job.ts';
+import { readAs } from './notes.ts';
+import { ownContainer } from './pod.ts';
+
+/** Reads how the pod of a backup, a restore or a drill is. */
+
+interface PodStatus {
+  phase?: string;
+  podIP?: string;
+  conditions?: KubeCondition[];
+  containerStatuses?: {
+    name: string;
+    state?: {
+      waiting?: { reason?: string; message?: string };
+      terminated?: { exitCode?: number; message?: string; finishedAt?: string };
+    };
+  }[];
+}
+
+interface PodSpec {
+  restartPolicy?: string;
+  volumes?: { secret?: { secretName: string; optional?: boolean } }[];
+}
+
+export const statusOf = (pod: KubeObject): PodStatus => (pod['status'] ?? {}) as PodStatus;
+
+const specOf = (pod: KubeObject): PodSpec => (pod['spec'] ?? {}) as PodSpec;
+
+const conditionOf = (pod: KubeObject, wanted: string): KubeCondition | undefined =>
+  statusOf(pod).conditions?.find(({ type }) => type === wanted);
+
+export const isReady = (pod: KubeObject): boolean => conditionOf(pod, 'Ready')?.status === 'True';
+
+export async function readJobPod(pod: KubeObject, context: ObserveContext): Promise<BackupPodFact> {
+  const fact = podFact(pod);
+  if (fact.phase !== 'Pending' || fact.trouble !== null) return fact;
+  // Its status only says ContainerCreating, whatever it waits for.
+  const { kube, key, signal } = context;
+  for (const { secret } of specOf(pod).volumes ?? [])
+    if (
+      secret &&
+      !secret.optional &&
+      !(await kube.get(resourceTypes.secret, key.namespace, secret.secretName, signal))
+    )
+      return { ...fact, trouble: `there is no Secret ${secret.secretName} in namespace ${key.namespace}` };
+  const { warnings } = await readWarnings(context, [{ uid: fact.uid, sinceMs: fact.createdAtMs }]);
+  return { ...fact, trouble: warnings?.[fact.uid] ?? null };
+}
+
+function podFact(pod: KubeObject): BackupPodFact {
+  const { name, uid = '', deletionTimestamp, creationTimestamp } = pod.metadata;
+  const { phase: ofPod = 'Pending', podIP, containerStatuses = [] } = statusOf(pod);
+  const { waiting, terminated } = containerStatuses.find((each) => each.name === ownContainer)?.state ?? {};
+  const isOver = terminated && specOf(pod).restartPolicy === 'Never';
+  const phase = isOver ? (terminated.exitCode === 0 ? 'Succeeded' : 'Failed') : ofPod;
+  const words = terminated?.message?.trim().split('\n').at(-1) ?? '';
+  const scheduled = conditionOf(pod, 'PodScheduled');
+  const isBeginning = waiting?.reason === 'ContainerCreating' || waiting?.reason === 'PodInitializing';
+  const unscheduled = scheduled?.status === 'False' ? scheduled.message : undefined;
+  const held = waiting && !isBeginning ? `${waiting.reason}: ${waiting.message ?? ''}` : undefined;
+  const read = phase === 'Succeeded' ? readAs(dataRead, words) : null;
+  return {
+    name,
+    uid,
+    deleting: deletionTimestamp !== undefined,
+    phase,
+    createdAtMs: timeOf(creationTimestamp),
+    ip: podIP || null,
+    endedAtMs: terminated?.finishedAt === undefined ? null : Date.parse(terminated.finishedAt),
+    taken: phase === 'Succeeded' ? readAs(taken, words) : null,
+    isVerified: phase === 'Succeeded' && readAs(verified, words) !== null,
+    ...read,
+    failed: phase === 'Failed' ? readAs(failed, words) : null,
+    trouble: unscheduled ?? held ?? null,
+  };
+}

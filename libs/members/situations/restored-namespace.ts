@@ -1,0 +1,51 @@
+import type { ClaimFact, Facts } from '../facts/facts.ts';
+import type { Notes } from '../notes.ts';
+import type { Decided } from '../world.ts';
+import { deletions, firstTier } from './death.ts';
+
+/**
+ * A tool such as Velero has restored the namespace: all objects are copies, with other uids and without owner references. The PVCs
+ * become the cluster's as after a deletion, see `dataFound`. All else is made again. Pure.
+ */
+
+export function afterRestore(facts: Facts): Decided | undefined {
+  const claims = facts.claims.ok ? facts.claims.value : [];
+  const isRestored = claims.some((claim) => claim.isRestored);
+  // A PDB may be restored after the resource.
+  if (!isRestored && !claims.some(({ found }) => found)) return undefined;
+  const none = { ok: true as const, value: [] };
+  const copies = firstTier(
+    { ...facts, claims: none, ...(!isRestored && { pods: none }) },
+    ({ ownerUid }) => ownerUid === null,
+  );
+  if (!copies) return undefined;
+  const pods = facts.pods.ok ? facts.pods.value : [];
+  // Velero fills a volume while an init container of the restored pod waits.
+  const filling = pods
+    .filter(({ ownerUid, hasRun, deleting }) => ownerUid === null && !hasRun && !deleting)
+    .map(({ name }) => name);
+  if (filling.length > 0) {
+    const message = `waiting until the restored pods have started, so that their volumes are complete: ${filling.join(', ')}`;
+    return { message, about: filling, requeueAfterMs: 2000 };
+  }
+  const why = 'it was restored without its owner, and is made again';
+  return {
+    message: `the namespace was restored: ${copies.objects.length} ${copies.type}(s) are made again`,
+    steps: deletions(copies, why),
+    requeueAfterMs: 1000,
+  };
+}
+
+/** The notes know the primary's PVC by its uid. */
+export function withRestoredUids(notes: Notes | undefined, claims: ClaimFact[]): Notes | undefined {
+  const uidOf = ({ name, claim }: { name: string; claim: string }): string =>
+    claims.find((each) => each.name === name && each.isRestored)?.uid ?? claim;
+  const { leader, before } = notes ?? {};
+  return (
+    notes && {
+      ...notes,
+      ...(leader && { leader: { ...leader, claim: uidOf(leader) } }),
+      ...(before && { before: { ...before, leader: { ...before.leader, claim: uidOf(before.leader) } } }),
+    }
+  );
+}
