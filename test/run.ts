@@ -39,6 +39,7 @@ const all: Part[] = [
         filesOf(
           '{libs,services}/**/*.test.ts',
           'test/{checks,compat,e2e/rights,e2e/run,faults/run}/*.test.ts',
+          'test/faults/input/every-kind.test.ts',
         ),
       ),
     ],

@@ -34,7 +34,7 @@ const { stage } = seen;
 /** Every eighth case is done to a cluster of three. */
 const isOfThree = (number: number) => number % 8 === 0;
 
-/** The clusters here, and the clients that write to them, are etcd's: no other kind can be tried yet. */
+/** The clusters here, and the clients that write to them, are etcd's. The other kinds are in every-kind.test.ts. */
 for (const definition of readDefinitions().filter(({ kind }) => kind === 'EtcdCluster')) {
   test(`${definition.kind}: ${numbers.length} bad or odd resources, seed ${seed}`, {
     timeout: 1_800_000,
