@@ -92,6 +92,8 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, password, tls }) 
     ...(tls && { tls: tlsOptions(tls) }),
     ...{ host: ip, port, lazyConnect: true, connectTimeout: timeoutMs },
     ...{ commandTimeout: timeoutMs, retryStrategy: () => null, maxRetriesPerRequest: 0 },
+    // A server with no connection left says so and closes. A second write would fail before that is read.
+    disableClientInfo: true,
   });
   // A refusal while it connects closes the connection, and calls hear only of that.
   let refusal: Error | undefined;

@@ -7,7 +7,6 @@ import { QuorateError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { expand } from '../../sandbox/node/expand.ts';
 import { cluster, podOf, rules } from '../testing/rules.ts';
 import { backupEngine } from './engine.ts';
 import { backupType } from './resource.ts';
@@ -87,5 +86,7 @@ test('dollar signs reach the pod as typed', async () => {
   const { pass, pod } = backupTo(to);
   await pass();
   const [{ env }] = (pod()['spec'] as { containers: [{ env: [{ value: string }] }] }).containers;
-  assert.deepEqual(JSON.parse(expand(env[0].value, { HOME: '/root' })).to, to);
+  // As the kubelet expands it.
+  const expanded = env[0].value.replace(/\$\$|\$\(HOME\)/g, (match) => (match === '$$' ? '$' : '/root'));
+  assert.deepEqual(JSON.parse(expanded).to, to);
 });

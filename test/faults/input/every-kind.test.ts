@@ -23,7 +23,7 @@ const only = process.env['FAULTS_CASE'];
 const numbers = only ? [Number(only)] : [...Array(Number(process.env['FAULTS_CASES'] ?? 60)).keys()];
 
 const to = { claim: { name: 'backups' } };
-const s3 = { bucket: 'b', endpoint: 'http://127.0.0.1:1', region: 'r', credentialsSecret: { name: 's' } };
+const s3 = { bucket: 'backups', endpoint: 'http://127.0.0.1:1', region: 'r', credentialsSecret: { name: 's' } };
 const mysqlBackup = {
   cluster: { name: 'db' },
   executor: { mysqldump: { databases: [{ name: 'a' }] } },
@@ -35,16 +35,16 @@ const requests: Record<string, object> = {
   'Backup.quorate.io': { cluster: { kind: 'Postgres', name: 'db' }, to },
   'Restore.quorate.io': { from: { kind: 'Postgres', location: 'a', to }, cluster: { name: 'db', spec: {} } },
   'Preset.quorate.io': { kind: 'Postgres', values: { members: 1 } },
-  'Upgrade.quorate.io': { kind: 'Postgres', version: '17.12' },
+  'Upgrade.quorate.io': { kind: 'Postgres', to: '17.12' },
   'EtcdBackup.etcd.database.coreos.com': {
     etcdEndpoints: ['http://db:2379'],
     storageType: 'S3',
-    s3: { path: 'b/c', awsSecret: 's' },
+    s3: { path: 'backups/c', awsSecret: 's' },
   },
   'EtcdRestore.etcd.database.coreos.com': {
     etcdCluster: { name: 'example' },
     backupStorageType: 'S3',
-    s3: { path: 'b/c', awsSecret: 's' },
+    s3: { path: 'backups/c', awsSecret: 's' },
   },
   'Backup.mysql.oracle.com': mysqlBackup,
   'BackupSchedule.mysql.oracle.com': { schedule: '@daily', backupTemplate: mysqlBackup },
