@@ -6,7 +6,7 @@ CREATE DATABASE `données 数据` CHARACTER SET latin1;
 USE `données 数据`;
 CREATE TABLE a_name_of_exactly_sixty_four_characters_which_is_the_most_xxxxxx (
   id SERIAL PRIMARY KEY, `naïve ``col``` TEXT CHARACTER SET utf8mb4, raw BLOB, bits BIT(9), doc JSON, mood ENUM('a', 'é'),
-  at TIMESTAMP(6), place POINT NOT NULL SRID 900913, amount INT CHECK (amount > 0), twice INT AS (amount * 2) STORED,
+  at TIMESTAMP(6), place POINT NOT NULL SRID 900913, amount INT CONSTRAINT checked CHECK (amount > 0), twice INT AS (amount * 2) STORED,
   hidden INT INVISIBLE DEFAULT 7, FULLTEXT (`naïve ``col```), SPATIAL INDEX (place), INDEX ((amount + 1))
 ) TABLESPACE `Ablage ü` COMMENT 'geteilt';
 INSERT INTO a_name_of_exactly_sixty_four_characters_which_is_the_most_xxxxxx (`naïve ``col```, raw, bits, doc, mood, at, place, amount)
