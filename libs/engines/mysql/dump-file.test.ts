@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
+import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { checkDump } from './dump-file.ts';
+import { checkDump, withoutStraySemicolons } from './dump-file.ts';
 
 async function isWhole(file: Buffer): Promise<boolean> {
   const check = checkDump();
@@ -17,4 +18,17 @@ test('a dump is whole where gzip and mysqldump both say so', async () => {
   const changed = Buffer.from(whole).fill(0, 1000, 1010);
   const files = [whole, whole.subarray(0, -4), changed, gzipSync(rows), Buffer.from(text), Buffer.alloc(0)];
   assert.deepEqual(await Promise.all(files.map(isWhole)), [true, false, false, false, false, false]);
+});
+
+test('a trigger or an event loses the semicolon that mysqldump cannot load, wherever blocks end', async () => {
+  const dumpWith = (end: string) =>
+    `INSERT INTO t VALUES ('é; */;;\\n');\n/*!50003 TRIGGER a SET b = 1${end} */;;\n/*!50106 EVENT c DO 1${end} */ ;;\n`;
+  const bytes = Buffer.from(dumpWith(';'));
+  for (let at = 0; at <= bytes.length; at++) {
+    const blocks = Readable.from([bytes.subarray(0, at), bytes.subarray(at)]);
+    assert.equal(
+      Buffer.concat(await Readable.from(withoutStraySemicolons(blocks)).toArray()).toString(),
+      dumpWith(' '),
+    );
+  }
 });

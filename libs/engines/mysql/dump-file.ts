@@ -23,13 +23,36 @@ async function* run(program: string, host: string, args: string[], access: Acces
   yield* outputOf(program, all, settings, access.signal, input);
 }
 
+/** The ends of a trigger and of an event whose body ends in a semicolon. Rows have no line breaks of their own. */
+const badEnds = ['; */;;\n', '; */ ;;\n'];
+
+const heldBack = Math.max(...badEnds.map(({ length }) => length));
+
+/**
+ * A client with multiple statements leaves the semicolon in the body. mysqldump puts it inside a version comment, and the server then
+ * refuses the rest of that comment.
+ */
+export async function* withoutStraySemicolons(blocks: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer> {
+  let rest = Buffer.alloc(0);
+  for await (const block of blocks) {
+    const text = Buffer.concat([rest, block]);
+    for (const end of badEnds)
+      for (let at = text.indexOf(end); at >= 0; at = text.indexOf(end, at + 1)) text.write(' ', at);
+    rest = text.subarray(-heldBack);
+    if (text.length > heldBack) yield text.subarray(0, -heldBack);
+  }
+  yield rest;
+}
+
 const dump = (host: string, access: Access, args: string[]): Readable =>
   Readable.from(
-    run(
-      dumpingProgram,
-      host,
-      ['--single-transaction', '--routines', '--triggers', '--hex-blob', ...args],
-      access,
+    withoutStraySemicolons(
+      run(
+        dumpingProgram,
+        host,
+        ['--single-transaction', '--routines', '--triggers', '--hex-blob', ...args],
+        access,
+      ),
     ),
     { objectMode: false },
   );

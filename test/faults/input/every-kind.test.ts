@@ -23,7 +23,12 @@ const only = process.env['FAULTS_CASE'];
 const numbers = only ? [Number(only)] : [...Array(Number(process.env['FAULTS_CASES'] ?? 60)).keys()];
 
 const to = { claim: { name: 'backups' } };
-const s3 = { bucket: 'backups', endpoint: 'http://127.0.0.1:1', region: 'r', credentialsSecret: { name: 's' } };
+const s3 = {
+  bucket: 'backups',
+  endpoint: 'http://127.0.0.1:1',
+  region: 'r',
+  credentialsSecret: { name: 's' },
+};
 const mysqlBackup = {
   cluster: { name: 'db' },
   executor: { mysqldump: { databases: [{ name: 'a' }] } },
