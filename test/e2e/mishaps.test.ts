@@ -325,7 +325,7 @@ story(
       SELECT column_name, column_type, collation_name, extra FROM information_schema.columns WHERE table_schema = DATABASE() ORDER BY 1, 2;
       SELECT index_name, index_type FROM information_schema.statistics WHERE table_schema = DATABASE() ORDER BY 1, 2;
       SELECT name FROM information_schema.innodb_tablespaces WHERE space_type = 'General' ORDER BY 1;
-      SELECT routine_name, routine_definition FROM information_schema.routines WHERE routine_schema = DATABASE() ORDER BY 1;
+      SELECT routine_name, TRIM(TRAILING ';' FROM routine_definition) AS body FROM information_schema.routines WHERE routine_schema = DATABASE() ORDER BY 1;
       SELECT TRIM(TRAILING ';' FROM action_statement) AS body FROM information_schema.triggers WHERE trigger_schema = DATABASE();
       SELECT event_name, starts FROM information_schema.events; SHOW CREATE VIEW \`vüe\`;
       SHOW GRANTS FOR 'rôle''s'@'10.%' USING readers; SHOW CREATE USER 'rôle''s'@'10.%'`;

@@ -92,11 +92,11 @@ const asked = (question: string): string =>
 
 /**
  * A server that has no connection left, or refuses the login, serves its clients all the same. The account is put back as root, which
- * works on the primary alone, and is replicated.
+ * works on the primary alone, and is replicated. For an unknown account MySQL picks a plugin at random, which may not be loaded (1524).
  */
 const readiness = `case $(${asked(isReady)} 2>&1) in
   1 | *'ERROR 1040 '*) exit 0 ;;
-  *'ERROR 1045 '* | *'ERROR 1142 '* | *'ERROR 1862 '* | *'ERROR 3118 '*) ;;
+  *'ERROR 1045 '* | *'ERROR 1142 '* | *'ERROR 1524 '* | *'ERROR 1862 '* | *'ERROR 3118 '*) ;;
   *) exit 1 ;;
 esac
 MYSQL_PWD=$PASSWORD timeout 4 mysql --no-defaults --user=root --socket=${dataFolder}/mysqld.sock >/dev/null 2>&1 <<SQL

@@ -10,8 +10,8 @@ const tooManyConnections = 1040;
 export function codeOf(number = 0) {
   // All that START and STOP GROUP_REPLICATION may say, e.g. that another one of them is under way.
   if ((number >= 3092 && number <= 3097) || number === 3663) return 'MYSQL_NOT_MOVED';
-  // A wrong password, an unknown account, an expired or a locked one.
-  if ([1045, 1130, 1820, 1862, 3118].includes(number)) return 'MYSQL_LOGIN_REFUSED';
+  // A wrong password, an unknown account (1524 by chance), an expired or a locked one.
+  if ([1045, 1130, 1524, 1820, 1862, 3118].includes(number)) return 'MYSQL_LOGIN_REFUSED';
   if (number === tooManyConnections) return 'MYSQL_TOO_BUSY';
   // 1053: it is ending.
   return number > 1000 && number !== 1053 ? 'MYSQL_REFUSED' : 'MYSQL_UNREACHABLE';
