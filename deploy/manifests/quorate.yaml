@@ -151,11 +151,6 @@ spec:
               app.kubernetes.io/part-of: quorate-services
       ports:
         - port: 4222
-
-
-
-
-
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: v1
@@ -222,7 +217,6 @@ spec:
   resources:
     requests:
       storage: 4Gi
-
 ---
 # Source: quorate/templates/crds/apps.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -781,7 +775,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/backups.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1067,7 +1060,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/cassandras.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1661,7 +1653,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/etcdbackups.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1911,7 +1902,6 @@ spec:
           type: date
           jsonPath: .status.lastSuccessDate
           description: When the last one was complete.
-
 ---
 # Source: quorate/templates/crds/etcdclusters.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2528,7 +2518,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/etcdrestores.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2742,7 +2731,6 @@ spec:
           type: boolean
           jsonPath: .status.succeeded
           description: Whether the cluster serves the data of the snapshot.
-
 ---
 # Source: quorate/templates/crds/kafkas.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3500,7 +3488,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/mongodbs.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4093,7 +4080,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/mysqlbackups.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4310,7 +4296,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/mysqlbackupschedules.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4523,7 +4508,6 @@ spec:
           type: date
           jsonPath: .status.lastBackup
           description: When the last one was due.
-
 ---
 # Source: quorate/templates/crds/mysqlclusters.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5181,7 +5165,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/mysqlrestores.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5340,7 +5323,6 @@ spec:
           type: date
           jsonPath: .status.timeCompleted
           description: When the cluster had all of it.
-
 ---
 # Source: quorate/templates/crds/nats.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5849,7 +5831,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/postgreses.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6442,7 +6423,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/presets.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6606,7 +6586,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/redises.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7162,7 +7141,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/restores.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7468,7 +7446,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/upgrades.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7663,7 +7640,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/crds/zookeepers.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -8205,7 +8181,6 @@ spec:
           type: date
           jsonPath: .metadata.creationTimestamp
           description: Since when it exists.
-
 ---
 # Source: quorate/templates/observer.yaml
 ---
@@ -8393,7 +8368,6 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
-
 ---
 # Source: quorate/templates/watcher.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -8416,7 +8390,6 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
-
 ---
 # Source: quorate/templates/worker.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -8439,7 +8412,6 @@ subjects:
   - kind: ServiceAccount
     name: quorate-standby
     namespace: quorate
-
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -8793,9 +8765,6 @@ spec:
           emptyDir: {}
         - name: redis-no-token
           emptyDir: {}
-
-
-
 ---
 # Source: quorate/templates/operator.yaml
 # Not a Deployment, which may begin a pod before the last has ended: two servers must never write to one claim.
@@ -9099,7 +9068,6 @@ spec:
           emptyDir: {}
         - name: redis-no-token
           emptyDir: {}
-
 ---
 # Source: quorate/templates/standby.yaml
 apiVersion: coordination.k8s.io/v1
