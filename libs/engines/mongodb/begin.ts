@@ -57,7 +57,7 @@ fi
 ${untilNamed('"$host"')}
 exec $as mongod --config mongod.conf --dbpath db --keyFile key "$@"`;
 
-/** Puts the files of a backup where mongorestore looks for them, and lets it fill a server that nobody else reaches. That gets the arguments. */
+/** Lays out a backup as a dump directory, and runs mongorestore against a mongod on a Unix socket. The arguments go to mongod. */
 export const restore = `set -eu
 umask 077
 ${fitNode}

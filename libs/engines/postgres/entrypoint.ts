@@ -29,7 +29,7 @@ const momentFile = 'moment';
 const sizeOfAll = `SELECT (1.2 * (sum(pg_database_size(oid)) + (SELECT sum(size) FROM pg_ls_waldir())))::bigint
   FROM pg_database`;
 
-/** PostgreSQL refuses to run as root, and only root can give it a volume that belongs to somebody else. */
+/** PostgreSQL refuses to run as root, and only root can chown its volume. */
 export const asPostgres = `[ "$(id -u)" != 0 ] && exec sh -c "$0" postgres "$1"
 [ "$(stat -c %U ${dataFolder})" = postgres ] || chown -R postgres ${dataFolder}
 command -v gosu >/dev/null && exec gosu postgres sh -c "$0" postgres "$1"

@@ -3,7 +3,7 @@ import { ownRole, restoreRole } from './account.ts';
 import { anewFile, isUpToDate, programs } from './begin.ts';
 import { upgradeName } from './upgrade.ts';
 
-/** A replica that streams from nobody has old data. One that still gets its data from another major version is nobody's yet. */
+/** A replica that is not streaming has stale data. The subscriber of a major upgrade is not ready before its switchover. */
 const isReady = `SELECT (${isUpToDate}) AND NOT EXISTS (SELECT FROM pg_subscription WHERE subname LIKE '${upgradeName}%')`;
 
 const unlogged = '-c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic';
@@ -25,7 +25,7 @@ SQL
 
 export const readinessProbe = readinessBy(readiness);
 
-/** One that gets the data of the primary does not listen meanwhile. 2: nobody answers. */
+/** No server listens during pg_basebackup or pg_rewind. pg_isready exits with 2 if there is no response. */
 export const livenessProbe = {
   exec: { command: ['sh', '-c', `${programs}; [ -e ${anewFile} ] || pg_isready --quiet || [ $? != 2 ]`] },
   periodSeconds: 30,
