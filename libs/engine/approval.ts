@@ -1,11 +1,18 @@
 import { isDeepStrictEqual } from 'node:util';
 import { formatAnnotation, stateFormat } from '../compat/format.ts';
 import type { KubeObject } from '../kube/object.ts';
+import {
+  acceptedSpec,
+  acceptedSpecAnnotation,
+  invalidEdit,
+  isDatabase,
+  parsed,
+  withAcceptedSpec,
+} from './accepted-spec.ts';
 import type { Blocked, Plan, Step } from './contract.ts';
 import type { Planner } from './decide.ts';
 import type { Approval } from './decision.ts';
 import { digest } from './digest.ts';
-import { isTooDeep } from './fit.ts';
 
 /**
  * With `quorate.io/approval: required`, an edit of the spec waits until its plan is approved by its hash. Meanwhile the cluster is
@@ -14,24 +21,11 @@ import { isTooDeep } from './fit.ts';
 export const approvalAnnotations = {
   approval: 'quorate.io/approval',
   approvedPlan: 'quorate.io/approved-plan',
-  acceptedSpec: 'quorate.io/accepted-spec',
+  acceptedSpec: acceptedSpecAnnotation,
 } as const;
 
 export const requiresApproval = ({ metadata }: KubeObject): boolean =>
   metadata.annotations?.[approvalAnnotations.approval] === 'required';
-
-/** The spec with its defaults; `undefined` if the schema refuses it. */
-const parsed = ({ resource }: Planner, spec: unknown): unknown => resource.spec.safeParse(spec ?? {}).data;
-
-/** `undefined` if there is none, or the annotation cannot be read. */
-function acceptedSpec(planner: Planner, { metadata }: KubeObject): unknown {
-  try {
-    const spec: unknown = JSON.parse(metadata.annotations?.[approvalAnnotations.acceptedSpec] ?? '');
-    return spec === null || isTooDeep(spec) || parsed(planner, spec) === undefined ? undefined : spec;
-  } catch {
-    return undefined;
-  }
-}
 
 /** Whether the spec must be accepted before anything is done for it. A deletion, a pause and an invalid spec need not. */
 function isPending(planner: Planner, resource: KubeObject): boolean {
@@ -42,10 +36,10 @@ function isPending(planner: Planner, resource: KubeObject): boolean {
   return accepted === undefined || !isDeepStrictEqual(parsed(planner, accepted), wanted);
 }
 
-/** The resource to observe and plan for: with the accepted spec in place of an edit that waits. */
+/** The resource to observe and plan for: with the accepted spec in place of an edit that waits or is invalid. */
 export function inForce(planner: Planner, resource: KubeObject): KubeObject {
-  const spec = isPending(planner, resource) ? acceptedSpec(planner, resource) : undefined;
-  return spec === undefined ? resource : { ...resource, spec };
+  const isHeld = invalidEdit(planner, resource['spec']) !== undefined || isPending(planner, resource);
+  return (isHeld && withAcceptedSpec(planner, resource)) || resource;
 }
 
 /** Covers what the steps follow from: the accepted spec, the edited one, and which members serve. */
@@ -76,7 +70,8 @@ export interface Ruling {
 export function rule(planner: Planner, resource: KubeObject, facts: unknown, plan: Plan): Ruling | undefined {
   const { annotations = {}, deletionTimestamp } = resource.metadata;
   // It would be out of date if approval were required again.
-  const isLeftOver = !requiresApproval(resource) && approvalAnnotations.acceptedSpec in annotations;
+  const isLeftOver =
+    !isDatabase(planner) && !requiresApproval(resource) && acceptedSpecAnnotation in annotations;
   if (isLeftOver && deletionTimestamp === undefined)
     return { approval: { state: 'accepted' }, steps: [accept(null, 'approval is no longer required')] };
   if (!isPending(planner, resource)) return undefined;

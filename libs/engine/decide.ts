@@ -1,3 +1,4 @@
+import type { z } from 'zod';
 import type { Engine, Plan } from './contract.ts';
 import { notOurs } from './scope.ts';
 
@@ -32,9 +33,11 @@ export function decide(planner: Planner, given: Given): { spec: unknown; plan: P
   if (read.success) return { spec: read.data, plan: plan(read.data) };
   // A resource that is being deleted is deleted whatever its spec says.
   if (given.deleting) return { spec: given.spec, plan: plan(undefined) };
-  const problems = read.error.issues.map((issue) => `${['spec', ...issue.path].join('.')}: ${issue.message}`);
-  return { spec: given.spec, plan: invalidSpec(problems.join('; ')) };
+  return { spec: given.spec, plan: invalidSpec(problemsOf(read.error)) };
 }
+
+export const problemsOf = ({ issues }: z.ZodError): string =>
+  issues.map((issue) => `${['spec', ...issue.path].join('.')}: ${issue.message}`).join('; ');
 
 const invalidSpec = (message: string): Plan => ({
   reason: 'InvalidSpec',

@@ -92,6 +92,10 @@ const approval = z.object({
     .describe(
       '`accepted`: the spec was recorded as accepted, and the next pass acts on it. `held`: `spec` is the accepted one; if there is none, no step of the plan ran.',
     ),
+  reason: z
+    .string()
+    .optional()
+    .describe('Why the edited spec is refused, e.g. `InvalidSpec`. Absent if it awaits approval.'),
   hash: z.string().optional().describe('The hash of the plan for the edited spec.'),
   blocked: blockedSchema.optional().describe('Why the edited spec waits.'),
 });
@@ -165,7 +169,7 @@ export const decisionSchema = z
       .describe('It was larger than the bus takes, so spec and facts are `null`. It cannot be replayed.'),
     nowMs: z.number().describe('The time that the plan was given, in milliseconds since 1970.'),
     plan: plan.optional().describe('What was decided; absent where the pass ended before.'),
-    approval: approval.optional().describe('What became of an edit that needs approval.'),
+    approval: approval.optional().describe('What became of an edit that needs approval, or is refused.'),
     repeats: z
       .object({
         count: z.number().describe('How many.'),

@@ -72,9 +72,9 @@ export function nextStatus(
 
 /** The plan is for the accepted spec, and the condition is read as being about the edited one. */
 function withHeldEdit(condition: Condition, planned: Decision | undefined): Condition {
-  const held = planned?.approval?.blocked;
+  const { blocked: held, reason = approvalRequired } = planned?.approval ?? {};
   if (condition.type !== 'SpecApplied' || held === undefined) return condition;
-  return { type: condition.type, status: 'False', reason: approvalRequired, message: held.evidence };
+  return { type: condition.type, status: 'False', reason, message: held.evidence };
 }
 
 function written(

@@ -4,12 +4,20 @@ import { resourceTypeOf } from '../kube/definition.ts';
 import { type ClusterKey, formatKey } from '../kube/key.ts';
 import type { Kube } from '../kube/kube.ts';
 import type { KubeObject, ResourceType } from '../kube/object.ts';
+import {
+  accepting,
+  invalidEdit,
+  isAccepted,
+  isDatabase,
+  refusedEdit,
+  withAcceptedSpec,
+} from './accepted-spec.ts';
 import { act, checkHeld, describeFailure } from './act.ts';
-import { inForce, rule } from './approval.ts';
+import { inForce, type Ruling, requiresApproval, rule } from './approval.ts';
 import { type Elsewhere, elsewhere, mainChannel } from './channel.ts';
-import type { Engine, StepAction } from './contract.ts';
+import type { Engine, Plan, StepAction } from './contract.ts';
 import { decide } from './decide.ts';
-import { type Decision, decisionFormat } from './decision.ts';
+import { type Approval, type Decision, decisionFormat } from './decision.ts';
 import { whyUnfit } from './fit.ts';
 import { nextStatus, type WrittenStatus } from './next-status.ts';
 import { patchAsRead } from './patch.ts';
@@ -43,7 +51,12 @@ export interface PassOptions {
  * early is the record's `error`, TASK_LOST where the signal was aborted. It works with secrets as they are; the record
  * is a redacted copy. A plan passes a secret on or compares it, and never looks into it: so the copy leads to the same.
  */
-export async function runPass(options: PassOptions): Promise<Decision> {
+export const runPass = (options: PassOptions): Promise<Decision> => attemptPass(options, mostAcceptances);
+
+/** A mutating webhook may drop the annotation each time. The reconcile goes on without it then. */
+const mostAcceptances = 3;
+
+async function attemptPass(options: PassOptions, acceptancesLeft: number): Promise<Decision> {
   const { engine, key, now, signal } = options;
   const kube = withCurrentObjects(options.kube);
   /** What JSON keeps of it, without its secrets. */
@@ -86,28 +99,36 @@ export async function runPass(options: PassOptions): Promise<Decision> {
       const acted = await act(handing, plan.steps, { key, kube, signal }, now, []);
       return { ...decision, steps: acted.records, ...(acted.error && { error: acted.error }) };
     }
-    const edited = read && fit(currentObject(read));
-    const resource = edited && inForce(engine, edited);
-    const facts = plainJson(await engine.observe({ key, kube, resource, signal }));
-    decision.facts = recorded(facts);
-    decision.nowMs = now();
-    decision.durationMs.observe = decision.nowMs - startedMs;
-    checkHeld(signal);
+    const stored = read && currentObject(read);
+    const planFor = async (resource: KubeObject | undefined) => {
+      const facts = plainJson(await engine.observe({ key, kube, resource, signal }));
+      decision.facts = recorded(facts);
+      decision.nowMs = now();
+      decision.durationMs.observe = decision.nowMs - startedMs;
+      checkHeld(signal);
 
-    const given = resource && (resource['spec'] ?? {});
-    decision.spec = recorded(given ?? null);
-    const { spec, plan } = decide(engine, {
-      spec: given,
-      deleting: resource?.metadata.deletionTimestamp !== undefined,
-      facts,
-      nowMs: decision.nowMs,
-    });
-    decision.spec = recorded(spec ?? null);
-    decision.plan = recorded(plan);
+      const given = resource && (resource['spec'] ?? {});
+      decision.spec = recorded(given ?? null);
+      const deleting = resource?.metadata.deletionTimestamp !== undefined;
+      const { spec, plan } = decide(engine, { spec: given, deleting, facts, nowMs: decision.nowMs });
+      decision.spec = recorded(spec ?? null);
+      decision.plan = recorded(plan);
+      return { resource, given, facts, plan };
+    };
+    const { edited, refusal, resource, given, facts, plan } = await planInForce(engine, stored, planFor);
+    const isNew = edited && isDatabase(engine) && !requiresApproval(edited) && !isAccepted(edited);
+    if (isNew && plan.status && acceptancesLeft > 0) {
+      // Before anything is done for it, so that the cluster never returns to an older spec. The write outdates the plan's preconditions.
+      checkHeld(signal);
+      await annotate(type, edited)(accepting(edited), { key, kube, signal });
+      return await attemptPass(options, acceptancesLeft - 1);
+    }
     const plannedMs = now();
     decision.durationMs.plan = plannedMs - decision.nowMs;
 
-    const ruling = edited && rule(engine, edited, facts, plan);
+    const ruling: Ruling | undefined = refusal
+      ? { approval: refusal }
+      : edited && rule(engine, edited, facts, plan);
     if (ruling) decision.approval = ruling.approval;
     const acting =
       edited && ruling?.steps ? { ...engine, steps: { acceptSpec: annotate(type, edited) } } : engine;
@@ -121,6 +142,29 @@ export async function runPass(options: PassOptions): Promise<Decision> {
     decision.error = describeFailure(error, signal);
   }
   return decision;
+}
+
+/** Plans for the spec that is in force. If the edited one is refused, that is the accepted one, and `refusal` says why. */
+async function planInForce<Planned extends { plan: Plan }>(
+  engine: Engine,
+  stored: KubeObject | undefined,
+  planFor: (resource: KubeObject | undefined) => Promise<Planned>,
+): Promise<Planned & { edited?: KubeObject; refusal?: Approval }> {
+  if (!stored) return planFor(undefined);
+  const invalid = invalidEdit(engine, stored['spec']);
+  const instead = invalid && withAcceptedSpec(engine, stored);
+  if (instead) return { ...(await planFor(instead)), refusal: invalid };
+
+  const edited = fit(stored);
+  const planned = { ...(await planFor(inForce(engine, edited))), edited };
+  // A plan without a status refuses the spec as a whole, e.g. for the limits of its preset.
+  const { reason, status, blocked } = planned.plan;
+  const accepted = blocked && !status && !isAccepted(edited) && withAcceptedSpec(engine, edited);
+  if (!accepted) return planned;
+  const healing = await planFor(accepted);
+  return healing.plan.status
+    ? { ...healing, refusal: refusedEdit(reason, blocked.evidence, blocked.action) }
+    : healing;
 }
 
 /** The status is read for this alone, when all is decided and done. If it has changed since, that change wakes another pass. */

@@ -21,7 +21,7 @@ export function standingOf(decision: Decision): Standing | undefined {
   const refused = error && refusalOf(error);
   if (refused) return refused;
   if (plan?.blocked) return { reason: plan.reason, blocked: plan.blocked };
-  if (approval?.blocked) return { reason: approvalRequired, blocked: approval.blocked };
+  if (approval?.blocked) return { reason: approval.reason ?? approvalRequired, blocked: approval.blocked };
   if (error && failsLastingly(decision)) {
     const rule = 'what fails is tried again until it succeeds, at least twice a minute';
     return { reason: failing, blocked: { rule, evidence: error.message, action: actionFor(error) } };

@@ -163,7 +163,7 @@ test('an edit that comes together with the annotation is held', async () => {
   await cluster.run();
   cluster.scaleIn();
   await cluster.annotate('approval', 'required');
-  assert.match((await cluster.run()).approval?.blocked?.evidence ?? '', /no spec has been accepted/);
+  assert.match((await cluster.run()).approval?.blocked?.evidence ?? '', /spec.size changed/);
   assert.equal(cluster.pods().length, 3);
 });
 
@@ -176,5 +176,8 @@ test('a pause needs no approval, and without the annotation an edit goes on', as
   await cluster.annotate('approval', null);
   await cluster.run();
   assert.equal(cluster.pods().length, 1);
-  assert.equal(cluster.resource().metadata.annotations?.['quorate.io/accepted-spec'], undefined);
+  assert.equal(
+    JSON.parse(cluster.resource().metadata.annotations?.['quorate.io/accepted-spec'] ?? '').size,
+    1,
+  );
 });

@@ -121,7 +121,7 @@ const refused = (evidence: string, action: string): Plan => ({
   blocked: {
     rule: 'nothing is changed for a spec that lacks its preset, or does not keep to it',
     evidence,
-    action: `${action}; a running cluster stays as it is until then`,
+    action,
   },
 });
 
