@@ -27,12 +27,14 @@ export const allLives: Record<string, Life> = {
   app: appLife,
 };
 
-/** All, or those of the engines in `LIFE`, e.g. `LIFE=nats,redis`. */
+/** All, or those of the engines and clusters in `LIFE`, e.g. `LIFE=nats,redis`. */
 export function chosenLives(named = process.env['LIFE']?.split(',')): [string, Life][] {
   const lives = Object.entries(allLives);
-  const unknown = named?.filter((name) => !lives.some(([, { engine }]) => engine === name)) ?? [];
+  const unknown = named?.filter((name) => !(name in allLives)) ?? [];
   if (unknown.length > 0) throw new Error(`LIFE names no engine: ${unknown.join(', ')}`);
-  return lives.filter(([, { engine }]) => named?.includes(engine) ?? true);
+  return lives.filter(
+    ([name, { engine }]) => named?.some((each) => each === name || each === engine) ?? true,
+  );
 }
 
 /** The same life on the version whose image the gate has. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe } from 'node:test';
-import { labels } from '../../../libs/kube/object.ts';
+import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { fromLaptop } from '../command-line.ts';
 import { chosenLives, inGate } from '../lives/all.ts';
@@ -20,14 +20,14 @@ import {
 import { conditionOf, openStage, statusOf } from '../stage.ts';
 
 /**
- * Power loss, partition, drain and deletion of nodes, under all clusters of `LIFE` at once. `STORAGE=network` takes volumes that can
- * move, and `FAULTS=power,drain` chooses faults.
+ * Power loss, partition, drain, deletion and the out-of-service taint of nodes, and `quorate replace`, under all clusters of `LIFE` at
+ * once. `STORAGE=network` takes volumes that can move, and `FAULTS=power,drain` chooses faults.
  */
 
 const seen = await openStage();
 const { stage } = seen;
 await shareCpuEvenly(stage);
-const { STORAGE = 'local', FAULTS = 'power,partition,drain,deletion' } = process.env;
+const { STORAGE = 'local', FAULTS = 'power,partition,drain,deletion,taint,replace' } = process.env;
 for (const name of ['local', 'network'])
   await stage.kubectl(
     'annotate',
@@ -97,6 +97,49 @@ async function strikeLeaders(what: string, [begin, end]: ['off', 'on'] | ['cut',
   }
 }
 
+const namesOf = (objects: KubeObject[]) => objects.map(({ metadata }) => metadata.name).sort();
+const keptClaims = ({ claims }: Living) =>
+  namesOf(claims().filter(({ metadata }) => metadata.labels?.[labels.keepUntil]));
+
+type NodeAction = (node: string) => Promise<unknown>;
+const outOfService = 'node.kubernetes.io/out-of-service';
+
+/** The node with members of most clusters loses power, and Kubernetes is told that it will not return. */
+async function loseForGood(giveUp: NodeAction, takeBack?: NodeAction): Promise<void> {
+  const own = await quorateNode();
+  const [node = ''] = clusters
+    .flatMap((cluster) => placementOf(cluster).nodes.map(({ name }) => name))
+    .filter((each) => each !== own)
+    .sort((a, b) => clusters.filter(hasMemberOn(b)).length - clusters.filter(hasMemberOn(a)).length);
+  const before = clusters.map((cluster) => ({
+    cluster,
+    lost: namesOf(cluster.pods().filter((pod) => nodeOf(pod) === node)),
+    kept: keptClaims(cluster),
+  }));
+  await machine('off', node);
+  try {
+    await giveUp(node);
+    await Promise.all(
+      before.map(async ({ cluster, lost, kept }) => {
+        const { life, resource, pods, until } = cluster;
+        await until('no pod is on that node', () => pods().every((pod) => nodeOf(pod) !== node));
+        if (life.isEachAlone && STORAGE === 'local' && lost.length > 0)
+          return until(
+            'its status names the node',
+            () => conditionOf(resource(), 'Degraded')?.reason === 'VolumeNodeUnavailable',
+          );
+        await cluster.rests(life.members);
+        assert.deepEqual(keptClaims(cluster), [...kept, ...(STORAGE === 'local' ? lost : [])].sort());
+        return cluster.servesAll();
+      }),
+    );
+  } finally {
+    await machine('on', node);
+    await takeBack?.(node);
+  }
+  await allIsWell();
+}
+
 const faults: Record<string, () => Promise<void>> = {
   power: () => strikeLeaders('power loss', ['off', 'on']),
   partition: () => strikeLeaders('partition', ['cut', 'join']),
@@ -124,43 +167,26 @@ const faults: Record<string, () => Promise<void>> = {
     tellPauses('drain of each node', clusters);
   },
 
-  async deletion() {
-    const own = await quorateNode();
-    const nodes = clusters.flatMap((cluster) => placementOf(cluster).nodes.map(({ name }) => name));
-    const [node = ''] = nodes
-      .filter((each) => each !== own)
-      .sort((a, b) => clusters.filter(hasMemberOn(b)).length - clusters.filter(hasMemberOn(a)).length);
-    const lost = new Map(
-      clusters.map((each) => [
-        each,
-        each
-          .pods()
-          .filter((pod) => nodeOf(pod) === node)
-          .map(({ metadata }) => metadata.name),
-      ]),
-    );
-    await machine('off', node);
-    try {
-      await stage.kubectl('delete', 'node', node);
-      await forAll(async (cluster) => {
-        const { life, resource, pods, until, claims } = cluster;
-        await until('no pod is on that node', () => pods().every((pod) => nodeOf(pod) !== node));
-        if (life.isEachAlone && STORAGE === 'local' && lost.get(cluster)?.length)
-          return until(
-            'its status names the node',
-            () => conditionOf(resource(), 'Degraded')?.reason === 'VolumeNodeUnavailable',
-          );
-        await cluster.rests(life.members);
-        const kept = claims().filter(({ metadata }) => metadata.labels?.[labels.keepUntil]);
-        assert.deepEqual(
-          kept.map(({ metadata }) => metadata.name),
-          STORAGE === 'local' ? lost.get(cluster) : [],
-        );
-        return cluster.servesAll();
-      });
-    } finally {
-      await machine('on', node);
-    }
+  deletion: () => loseForGood((node) => stage.kubectl('delete', 'node', node)),
+  taint: () =>
+    loseForGood(
+      (node) => stage.kubectl('taint', 'node', node, `${outOfService}=nodeshutdown:NoExecute`),
+      (node) => stage.kubectl('taint', 'node', node, `${outOfService}-`),
+    ),
+
+  async replace() {
+    tellPauses('', []);
+    await forAll(async (cluster) => {
+      const [member, kept] = [cluster.leader(), keptClaims(cluster)];
+      const request = fromLaptop(stage, 'replace', member, '--yes', '--namespace', stage.namespace);
+      if (cluster.life.isEachAlone)
+        return assert.rejects(request, /no other member is known to have the data/);
+      await request;
+      await cluster.until(`${member} is gone`, () => !namesOf(cluster.pods()).includes(member));
+      await cluster.rests(cluster.life.members);
+      return assert.deepEqual(keptClaims(cluster), [...kept, member].sort());
+    });
+    tellPauses('replacement of the leader', clusters);
     await allIsWell();
   },
 };
