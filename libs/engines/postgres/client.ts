@@ -32,10 +32,11 @@ import {
   type Position,
   type ServerFact,
 } from './said.ts';
+import { type SlotKeeper, slotKeeper, withDatabase } from './slots.ts';
 import { obstaclesOf, type SuccessorKeeper, successorKeeper, uncopiedOf } from './successor.ts';
 
 /** What is asked of one server, and told to it. */
-export interface PostgresServer extends Connection<ServerFact>, AccessKeeper, SuccessorKeeper {
+export interface PostgresServer extends Connection<ServerFact>, AccessKeeper, SlotKeeper, SuccessorKeeper {
   /** Lets it copy nobody, and replay all that it has. Answers whether it has. From then on it confirms no write. */
   turnAway(): Promise<boolean>;
   /** How far a replica has got the writes of its primary. */
@@ -232,8 +233,10 @@ export const connectPostgres: Connect = (ip, options) => {
         `host=${host} port=${clientPort} user=${ownRole} passfile=${passwordFile} application_name=${name} connect_timeout=5`,
         ...(isSecured ? [onlyTlsOptions] : []),
       ].join(' ');
-      if ((await askOne<string>(`current_setting('primary_conninfo')`)) === conninfo) return false;
-      await set({ primary_conninfo: conninfo });
+      const present = await askOne<string>(`current_setting('primary_conninfo')`);
+      if (present.replace(withDatabase, '') === conninfo) return false;
+      // Another primary has no slot for it yet.
+      await set({ primary_slot_name: '', primary_conninfo: conninfo });
       return true;
     },
 
@@ -288,6 +291,7 @@ export const connectPostgres: Connect = (ip, options) => {
     },
 
     ...accessKeeper(ask, askOne<boolean>),
+    ...slotKeeper(ask, awaitTrue),
     ...successorKeeper(ask, awaitTrue, confirmNothing),
   };
   return server;

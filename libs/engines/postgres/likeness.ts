@@ -165,6 +165,10 @@ export function postgresLikeness({
     }
     return {
       look: async () => factOf(await at()),
+      // The simulator has no logical slots.
+      keepMemberSlots: async () => undefined,
+      streamFrom: async () => undefined,
+      dropSlots: async () => undefined,
       async turnAway() {
         const server = await at();
         Object.assign(server, { isLinked: false });

@@ -18,4 +18,4 @@ function margin(facts: PostgresFacts): Margin | undefined {
   );
 }
 
-export const planner = { ...plannerFor(postgresRules, 8, plan), margin };
+export const planner = { ...plannerFor(postgresRules, 9, plan), margin };

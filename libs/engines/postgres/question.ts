@@ -5,6 +5,7 @@ import { forAnyRole, ownRole } from './account.ts';
 import { onlyTlsOptions, passwordFile, settingsFile } from './begin.ts';
 import { logReader } from './log-files.ts';
 import { bytesOf, nobody, type Position, readConfirming, type ServerFact } from './said.ts';
+import { type SlotSync, slotSyncQuestion } from './slots.ts';
 import { upgradeLine, upgradeName } from './upgrade.ts';
 
 /** What a server is asked in each pass, in one statement, and what its answer means. Pure. */
@@ -53,6 +54,7 @@ export const question = `SELECT json_build_object(
     OR current_user <> '${ownRole}' AND NOT pg_is_in_recovery(),
   'slots', (SELECT json_agg(slot_name ORDER BY slot_name) FROM pg_replication_slots
     WHERE slot_type = 'logical' AND NOT temporary AND slot_name !~ '^(${upgradeName}|pg_[0-9]+_sync_)'),
+  'slotSync', ${slotSyncQuestion},
   'restartFor', (SELECT json_agg(name) FROM pg_settings WHERE pending_restart)
 ) AS said`;
 
@@ -71,9 +73,11 @@ export interface Said
     | 'uncopied'
     | 'lacksAccount'
     | 'slots'
+    | 'slotSync'
   > {
   lacksAccount: boolean;
   slots: string[] | null;
+  slotSync: SlotSync;
   isGiving: boolean;
   isGetting: boolean;
   conninfo: string;
@@ -88,7 +92,7 @@ export interface Said
 
 export function factOf(answer: Said): ServerFact {
   const { conninfo, position, confirming, copies, users, databases, restartFor, ...rest } = answer;
-  const { isGiving, isGetting, lagSeconds, lacksAccount, slots, ...said } = rest;
+  const { isGiving, isGetting, lagSeconds, lacksAccount, slots, slotSync, ...said } = rest;
   const { isPrimary } = said;
   const behind = behindByName(Object.entries(lagSeconds ?? {}), 'seconds');
   return {
@@ -103,6 +107,7 @@ export function factOf(answer: Said): ServerFact {
     restartFor: (restartFor ?? []).toSorted(),
     ...(lacksAccount && { lacksAccount }),
     ...(isPrimary && slots && { slots }),
+    ...(Object.values(slotSync).some(({ length }) => length > 0) && { slotSync }),
     // What exactly, each database says itself.
     ...(isPrimary && isGiving && { obstacles: [] }),
     ...(isPrimary && isGetting && { uncopied: 0 }),

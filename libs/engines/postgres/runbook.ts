@@ -38,6 +38,7 @@ import { forming, growing, notBegun, returning, settingsTaken } from './situatio
 import { goingBack, versionRefused } from './situations/going-back.ts';
 import { handingOver, leaderOutdated, takingOver } from './situations/leading.ts';
 import { leaving, limitsKept, rolling } from './situations/rolling.ts';
+import { withSlots } from './situations/slots.ts';
 import {
   formerLeaving,
   givingLines,
@@ -86,7 +87,7 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
             ]
           : [];
       const found = steps.length > 0 ? { ...decided, steps: [...steps, ...(decided.steps ?? [])] } : decided;
-      return withStanding(world, found, leastReady(world));
+      return withStanding(world, isHandingOver ? found : withSlots(world, found), leastReady(world));
     },
   }));
 

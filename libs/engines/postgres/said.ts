@@ -3,6 +3,7 @@ import type { Behind } from '../../engine/behind.ts';
 import type { Answer } from '../../engine/contract.ts';
 import type { AccessFact } from '../../members/access.ts';
 import type { Facts } from '../../members/facts/facts.ts';
+import type { SlotSync } from './slots.ts';
 
 /** What a server of PostgreSQL says, as a fact. What changes while nothing happens is left out. Pure. */
 
@@ -52,6 +53,8 @@ export interface ServerFact {
   lacksRoom?: true;
   /** Of a primary: the logical replication slots of users. */
   slots?: string[];
+  /** Absent if it has no part in slot synchronization. */
+  slotSync?: SlotSync;
   /** Settings that it takes with its next start only. */
   restartFor: string[];
   /** Of a primary that is to give its data to another major version: what is in the way. */

@@ -1,8 +1,9 @@
-import type { ClusterStatus, Condition } from '../../engine/contract.ts';
+import type { ClusterStatus } from '../../engine/contract.ts';
 import { statusFor } from '../../members/status.ts';
 import { lowestVersion } from '../../members/versions.ts';
 import type { Decided } from '../../members/world.ts';
 import { isLeading, type Server, type World } from './group.ts';
+import { slotsSurvive } from './situations/slots.ts';
 
 /** The status of a cluster of PostgreSQL: it serves while its primary takes writes. Pure. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
@@ -23,13 +24,5 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     targetVersion: formed && lowest !== askedVersion ? askedVersion : undefined,
     advice: 'They are changed one after another.',
   });
-  return { ...status, conditions: [...status.conditions, ...slotsAtRisk(world)] };
-}
-
-/** PostgreSQL does not replicate logical slots unless each replica has a physical one, and these have none. */
-function slotsAtRisk({ primary, template }: World): Condition[] {
-  const slots = primary?.said?.slots;
-  if (!slots || template.members < 2) return [];
-  const message = `${primary.name} alone has the logical replication slots ${slots.join(', ')}. A failover, a drain and a rolling update lose them, and their consumers must start again`;
-  return [{ type: 'SlotsSurviveFailover', status: 'False', reason: 'LogicalSlots', message }];
+  return { ...status, conditions: [...status.conditions, ...slotsSurvive(world)] };
 }

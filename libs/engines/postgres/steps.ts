@@ -175,6 +175,26 @@ export function postgresSteps(
         return done;
       }),
 
+    keepMemberSlots: ({ names, ...args }: Process & { names: string[] }, context) =>
+      atPrimary(args, context, async (server) => {
+        await server.keepMemberSlots(names);
+        return done;
+      }),
+
+    streamFrom: ({ slot, ...args }: Process & { slot: string }, context) =>
+      atSeen(args, context, async (server, { isPrimary }) => {
+        if (isPrimary) return moved('it is the primary by now');
+        await server.streamFrom(slot);
+        return done;
+      }),
+
+    dropSlots: ({ names, ...args }: Process & { names: string[] }, context) =>
+      atSeen(args, context, async (server, { isPrimary }) => {
+        if (isPrimary) return moved('it is the primary by now');
+        await server.dropSlots(names);
+        return done;
+      }),
+
     restart: (args: Process, context) =>
       atSeen(args, context, async (server) => {
         await server.restart();

@@ -1,0 +1,89 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Condition, Step } from '../../../engine/contract.ts';
+import type { Decided } from '../../../members/world.ts';
+import { copying, isLeading, isLiving, type Living, type World } from '../group.ts';
+import { processOf } from '../plan-steps.ts';
+import { memberSlotName, noSlotSync, type SlotSync } from '../slots.ts';
+
+/**
+ * Keeps logical slots with `failover` on the replicas. Only a streaming replica has a physical slot, so one that is away neither fills
+ * the primary's volume with WAL nor holds up logical consumers. Pure.
+ */
+
+const syncOf = ({ said }: Living): SlotSync => said.slotSync ?? noSlotSync;
+
+const stepOn = (server: Living, step: string, why: string, args: object): Step => ({
+  step,
+  subject: server.name,
+  why: `${server.name}: ${why}`,
+  args: { ...processOf(server), ...args },
+  independent: true,
+});
+
+/** Beside whatever else is decided, since a replica whose slot is gone cannot stream. */
+export function withSlots(world: World, decided: Decided): Decided {
+  const { steps = [], requeueAfterMs = 1000 } = decided;
+  const more = steps.some(({ disruptive }) => disruptive) ? [] : slotSteps(world);
+  if (more.length === 0) return decided;
+  return { ...decided, steps: [...more, ...steps], requeueAfterMs: Math.min(requeueAfterMs, 1000) };
+}
+
+function slotSteps(world: World): Step[] {
+  const { primary } = world;
+  if (!isLeading(primary)) return [];
+  const { own, physical, awaited } = syncOf(primary);
+  const syncing = own.length > 0 ? copying(world) : [];
+  const names = syncing.map(({ number }) => memberSlotName(number)).sort();
+  const isKept = isDeepStrictEqual(physical, names) && isDeepStrictEqual(awaited, names);
+  const ofPrimary = `keeps physical slots for ${names.length} replicas, which copy its logical slots`;
+  return [
+    ...(isKept ? [] : [stepOn(primary, 'keepMemberSlots', ofPrimary, { names })]),
+    ...world.replicas
+      .filter(isLiving)
+      .filter(({ said }) => !said.isPrimary)
+      .flatMap((replica) => replicaSteps(replica, syncing.includes(replica), own)),
+  ];
+}
+
+function replicaSteps(replica: Living, isSyncing: boolean, ofPrimary: string[]): Step[] {
+  const { own, synced, physical, streamsFrom } = syncOf(replica);
+  const slot = isSyncing ? memberSlotName(replica.number) : '';
+  if (streamsFrom !== slot) {
+    const why = isSyncing ? 'copies the logical slots of the primary' : 'streams without a slot';
+    return [stepOn(replica, 'streamFrom', why, { slot })];
+  }
+  const names = [
+    ...own,
+    ...physical,
+    ...(isSyncing ? [] : synced.filter((name) => !ofPrimary.includes(name))),
+  ];
+  return names.length > 0
+    ? [stepOn(replica, 'dropSlots', `drops the stale slots ${names.join(', ')}`, { names })]
+    : [];
+}
+
+export function slotsSurvive(world: World): Condition[] {
+  const { primary, template } = world;
+  const slots = primary?.said?.slots;
+  if (!primary || !slots || template.members < 2) return [];
+  const type = 'SlotsSurviveFailover';
+  const replicas = copying(world);
+  const isSynced = (slot: string) =>
+    replicas.length > 0 && replicas.every((each) => syncOf(each).synced.includes(slot));
+  const alone = slots.filter((slot) => !isSynced(slot));
+  if (alone.length === 0)
+    return [
+      {
+        type,
+        status: 'True',
+        reason: 'SlotsSynced',
+        message: `all streaming replicas have ${slots.join(', ')}`,
+      },
+    ];
+  const areMarked = alone.every((slot) => primary.said?.slotSync?.own.includes(slot));
+  const advice = areMarked
+    ? 'Replicas keep a copy as soon as its consumer has caught up'
+    : 'With PostgreSQL 17 or later, create them with failover => true';
+  const message = `${primary.name} alone has the logical replication slots ${alone.join(', ')}. A failover, a drain and a rolling update lose them, and their consumers must start again. ${advice}`;
+  return [{ type, status: 'False', reason: 'LogicalSlots', message }];
+}
