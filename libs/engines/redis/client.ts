@@ -4,6 +4,7 @@ import { Redis } from 'ioredis';
 import { messageOf } from '../../errors/catalogue.ts';
 import type { MemberOptions, TrustedName } from '../../members/credentials.ts';
 import type { Passwords } from '../../members/password.ts';
+import { ownUser } from './account.ts';
 import { errorOf, redisError } from './errors.ts';
 import { busPort, clientPort, portFor, tlsPort } from './ports.ts';
 import { isHandingOver, isLoading, nobody, type Position, positionOf, serverFact } from './primary/said.ts';
@@ -75,7 +76,7 @@ export interface ClusterCommands {
 export const tlsOptions = (tls: TrustedName | undefined) =>
   tls && { ca: tls.authority, servername: tls.name };
 
-export type Connect = (ip: string, options: MemberOptions) => RedisNode;
+export type Connect = (ip: string, options: MemberOptions & { username?: string }) => RedisNode;
 
 /** For how long a node may be held up by the keys of one move, in milliseconds. */
 const moveTimeoutMs = 5000;
@@ -84,11 +85,11 @@ const moveTimeoutMs = 5000;
 const handOverTimeoutMs = 2500;
 
 /** Connects with the first call, so it never throws; close it, or its connection keeps the process alive. */
-export const connectRedis: Connect = (ip, { timeoutMs, signal, password, tls }) => {
+export const connectRedis: Connect = (ip, { timeoutMs, signal, username, password, tls }) => {
   // Where it is spoken to with TLS, the others are, too.
   const port = portFor(tls !== undefined);
   const redis = new Redis({
-    ...(password !== undefined && { password }),
+    ...(password !== undefined && { password, ...(username && { username }) }),
     ...(tls && { tls: tlsOptions(tls) }),
     ...{ host: ip, port, lazyConnect: true, connectTimeout: timeoutMs },
     ...{ commandTimeout: timeoutMs, retryStrategy: () => null, maxRetriesPerRequest: 0 },
@@ -227,7 +228,8 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, password, tls }) 
       const taken = [first, ...(other === undefined ? [] : [other])].map((each) => `>${each}`);
       try {
         await redis.config('SET', 'masterauth', first);
-        await redis.call('ACL', 'SETUSER', 'default', 'resetpass', ...taken);
+        for (const user of [ownUser, 'default'])
+          await redis.call('ACL', 'SETUSER', user, 'on', '~*', '&*', '+@all', 'resetpass', ...taken);
       } catch {
         signal.throwIfAborted();
         // Redis repeats in its refusal what it was given.

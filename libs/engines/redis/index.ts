@@ -4,6 +4,7 @@ import { type Credentials, observeWithCredentials } from '../../members/credenti
 import { lookAt } from '../../members/look.ts';
 import { answer } from '../../members/observe.ts';
 import { aheadOf } from '../../members/simulate/ahead.ts';
+import { ownUser } from './account.ts';
 import { type Connect, connectRedis } from './client.ts';
 import { copying } from './copying.ts';
 import { example } from './example.ts';
@@ -26,9 +27,15 @@ export function redisBy(connectTo: Connect, now: () => number): Engine<RedisSpec
   const known = new Map<string, Credentials>();
   const connect: Connect = (ip, options) =>
     connectTo(ip, { ...options, password: known.get(ip)?.passwords?.password, tls: known.get(ip)?.tls });
-  const ask = (ip: string, signal: AbortSignal): Promise<RedisSaid> => {
-    const node = connect(ip, { timeoutMs: answerTimeoutMs, signal });
+  const lookAs = (ip: string, signal: AbortSignal, as?: { username: string }): Promise<RedisSaid> => {
+    const node = connect(ip, { timeoutMs: answerTimeoutMs, signal, ...as });
     return answer(() => node.look()).finally(() => node.close());
+  };
+  const ask = async (ip: string, signal: AbortSignal): Promise<RedisSaid> => {
+    const said = await lookAs(ip, signal);
+    if (said.ok || said.code !== 'REDIS_LOGIN_REFUSED') return said;
+    const again = await lookAs(ip, signal, { username: ownUser });
+    return again.ok ? { ok: true, value: { ...again.value, refusesDefault: true } } : said;
   };
   return {
     ...planner,

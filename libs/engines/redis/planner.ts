@@ -66,4 +66,4 @@ function margin(facts: RedisFacts): Margin | undefined {
 const plan: typeof planCluster = (spec, facts, nowMs) =>
   (hasOnePrimary(spec, facts) ? planPrimary : planCluster)(spec, facts, nowMs);
 
-export const planner = { ...plannerFor(redisRules, 6, plan), margin, ties };
+export const planner = { ...plannerFor(redisRules, 7, plan), margin, ties };

@@ -5,6 +5,7 @@ import type { MemberProcess, NewMember, Rules, Template } from '../../members/ru
 import { claimFor, ownPaths } from '../../members/spec.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls.ts';
 import { versions } from '../versions.ts';
+import { ownUser } from './account.ts';
 import { busPort, clientPort, tlsPort } from './ports.ts';
 import { primaryRole } from './primary/plan-steps.ts';
 import { missedAfterSeconds, nobody } from './primary/said.ts';
@@ -123,11 +124,14 @@ hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
     "$secure" "$secure" "$endpoint"
   printf 'user health on nopass +cluster|info +role\n'
   if [ -n "$REDISCLI_AUTH" ]; then
-    printf 'masterauth "%s"\nuser default on ~* &* +@all' "$(hex "$REDISCLI_AUTH")"
-    for each in "$REDISCLI_AUTH" "$NEXT_PASSWORD" "$PREVIOUS_PASSWORD"; do
-      [ -z "$each" ] || printf ' ">%s"' "$(hex "$each")"
+    printf 'masterauth "%s"\n' "$(hex "$REDISCLI_AUTH")"
+    for user in default ${ownUser}; do
+      printf 'user %s on ~* &* +@all' $user
+      for each in "$REDISCLI_AUTH" "$NEXT_PASSWORD" "$PREVIOUS_PASSWORD"; do
+        [ -z "$each" ] || printf ' ">%s"' "$(hex "$each")"
+      done
+      printf '\n'
     done
-    printf '\n'
   fi
 } >/data/redis.conf && exec redis-server /data/redis.conf "$@"`;
 

@@ -24,6 +24,7 @@ import { leastShards, type RedisSpec } from './resource.ts';
 import { type RedisSituation, ringOf, type World } from './ring.ts';
 import { redisRules } from './rules.ts';
 import type { RedisSaid } from './said.ts';
+import { accountChanged } from './situations/account.ts';
 import { apart, forming, notBegun, podsMissing } from './situations/forming.ts';
 import { inItsKind, kindKept, kindKeptUnformed } from './situations/kind.ts';
 import { allLost, disagreeing, gone, hidden, shardsDown } from './situations/losses.ts';
@@ -64,6 +65,7 @@ const runbook: RedisSituation[] = [
     certificateFirst,
     notBegun,
     passwordMissing,
+    accountChanged,
     versionCorrected,
     imageCorrected,
     specCorrected,

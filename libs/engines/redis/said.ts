@@ -19,6 +19,8 @@ export interface NodeFact {
   version: string;
   /** Whether it finds all slots served. */
   isWhole: boolean;
+  /** It refused the user `default`, and said this to Quorate's own user. */
+  refusesDefault?: true;
   /** It comes to the others with TLS. */
   isSecure?: true;
   /** From when on the certificate is valid that it has shown us. */

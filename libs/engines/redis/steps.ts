@@ -3,6 +3,7 @@ import { messageOf } from '../../errors/catalogue.ts';
 import type { Passwords } from '../../members/password.ts';
 import { takeConfig } from '../../members/steps/config.ts';
 import { sharedSteps } from '../../members/steps/table.ts';
+import { ownUser } from './account.ts';
 import type { Connect, RedisNode } from './client.ts';
 import { isRedisError } from './errors.ts';
 import { primarySteps } from './primary/steps.ts';
@@ -148,6 +149,14 @@ export function redisSteps(
         node.close();
       }
     }),
+
+    async restoreAccount({ ip }: { ip: string }, { signal }: ActContext): Promise<StepOutcome> {
+      const passwords = passwordsOf(ip);
+      if (!passwords) return { outcome: 'moved', detail: 'its Secret is gone' };
+      const node = connect(ip, { timeoutMs, signal, username: ownUser });
+      await node.authorize(passwords).finally(() => node.close());
+      return { outcome: 'done' };
+    },
 
     ...tlsSteps(at),
 

@@ -25,6 +25,7 @@ import { whyIrreplaceable } from '../nodes.ts';
 import type { RedisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import type { RedisSaid } from '../said.ts';
+import { accountChanged } from '../situations/account.ts';
 import { notBegun, podsMissing } from '../situations/forming.ts';
 import { inItsKind, kindKept, kindKeptUnformed } from '../situations/kind.ts';
 import { allLost } from '../situations/losses.ts';
@@ -89,6 +90,7 @@ const runbook: Situation<World>[] = [
     certificateFirst,
     notBegun,
     passwordMissing,
+    accountChanged,
     versionCorrected,
     imageCorrected,
     specCorrected,

@@ -1,0 +1,18 @@
+import type { Step } from '../../../engine/contract.ts';
+import type { Situation, World } from '../../../members/world.ts';
+import type { RedisSpec } from '../resource.ts';
+import type { RedisSaid } from '../said.ts';
+
+/** Somebody has changed the user `default`, with which clients, replicas and all other steps log in. Quorate's own user puts it back. */
+export const accountChanged: Situation<World<RedisSpec, RedisSaid>> = {
+  reason: 'AccountChanged',
+  decide({ pods, facts }) {
+    const steps = pods.flatMap(({ name, ip }): Step[] => {
+      const said = facts.members[name];
+      if (!said?.ok || !said.value.refusesDefault) return [];
+      const why = `${name}: the user default gets its rights and the password of the Secret back`;
+      return [{ step: 'restoreAccount', subject: name, why, args: { ip } }];
+    });
+    return steps[0] && { message: steps[0].why, steps, requeueAfterMs: 200 };
+  },
+};
