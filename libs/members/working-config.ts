@@ -17,7 +17,8 @@ const configOf = ({ spec }: World): string => sortedJson(spec.config ?? {});
 /** Another version of the database may take what this one has refused. */
 const attemptOf = (world: World): string => digest([configOf(world), world.template.version]);
 
-const hasConfig = (world: World, pod: PodFact): boolean => !differingFields(world, pod).includes(path);
+const hasConfig = (world: World, pod: PodFact): boolean =>
+  !differingFields(world, pod).some((field) => field === path || field === world.template.config?.path);
 
 export interface Trial<Where> {
   /** What to plan with. */
@@ -38,9 +39,9 @@ export function tryConfig<Where extends World>(
   const working = notes?.workingConfig ?? '{}';
   if (!world.resource.tracksSettings) return { world };
   if (!notes?.formed || template.paused || working === configOf(world)) return { world };
-  const older = rules.resource.spec.safeParse({ ...spec, config: parsed(working) });
-  if (!older.success) return { world };
-  const before = worldFor({ ...spec, config: older.data.config });
+  const older = { ...spec, config: parsed(working) };
+  if (!rules.resource.spec.safeParse(older).success) return { world };
+  const before = worldFor(older);
   const noting = (more: object, why: string): Trial<Where> => ({
     world,
     decided: { message: why, steps: [recordNotes(world, { ...notes, ...more }, why)], requeueAfterMs: 100 },

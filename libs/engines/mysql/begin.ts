@@ -1,4 +1,4 @@
-import { defaults } from './settings.ts';
+import { defaults, fileLine } from './settings.ts';
 
 /** How the process of a member is started: a shell script, which any image of MySQL can run. */
 
@@ -54,7 +54,8 @@ user=${membersUser}
 password=$MEMBERS_PASSWORD
 socket=${dataFolder}/mysqld.sock
 CONF
-printf '%s\n' "$MY_CNF" >given.cnf
+printf '%s\n' "$SETTINGS" | sed -n 's/^${fileLine}//p' >given.cnf
+[ -s given.cnf ] || printf '%s\n' "$MY_CNF" >given.cnf
 cat >my.cnf <<CONF
 [mysqld]
 ${defaultLines.join('\n')}

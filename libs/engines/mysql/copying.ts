@@ -6,12 +6,11 @@ import { messageOf } from '../../errors/catalogue.ts';
 import { countLasting } from '../../members/backup/lasting.ts';
 import { dumpName, restoredFolder } from './begin.ts';
 import { connectMysql } from './client.ts';
-import { createConnection } from './driver.ts';
 import { checkDump, dumpAll, dumpDatabases, dumpingProgram, loadDatabases } from './dump-file.ts';
 import { mysqlError } from './errors.ts';
 import { log, presentFile } from './log.ts';
 import { isServing, type ServerFact } from './said.ts';
-import { sessionWith } from './session.ts';
+import { openSession, sessionWith } from './session.ts';
 import { tablesOf } from './tables.ts';
 
 /** How long a server may take to say how it is, in milliseconds. */
@@ -99,7 +98,7 @@ async function serverAt(host: string, { password, signal }: Access): Promise<Ser
 
 /** Whether it has all in time that was confirmed before: a read of this consistency waits for that. */
 async function catchesUp(host: string, { password }: Access): Promise<boolean> {
-  const session = await createConnection(sessionWith({ host, password })).catch(() => undefined);
+  const session = await openSession(sessionWith({ host, password })).catch(() => undefined);
   if (!session) return false;
   try {
     await session.query("SET SESSION group_replication_consistency = 'BEFORE'");
@@ -114,7 +113,7 @@ async function catchesUp(host: string, { password }: Access): Promise<boolean> {
 
 /** Whoever has seen its name there has all that is in files before it. */
 async function fileAt(host: string, { password }: Access): Promise<Pick<Copy, 'logFile'>> {
-  const session = await createConnection(sessionWith({ host, password }));
+  const session = await openSession(sessionWith({ host, password }));
   try {
     const logFile = await presentFile(session);
     return logFile === undefined ? {} : { logFile };

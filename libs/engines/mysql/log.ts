@@ -4,7 +4,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { RowDataPacket, Connection as Session } from 'mysql2/promise';
 import type { Access, LogBlock, LogPlace, WrittenLog } from '../../engine/copying.ts';
 import { messageOf, QuorateError } from '../../errors/catalogue.ts';
-import { createConnection } from './driver.ts';
 import { endLog } from './end-log.ts';
 import { mysqlError } from './errors.ts';
 import {
@@ -16,7 +15,7 @@ import {
   logMagic,
   tellsBefore,
 } from './log-events.ts';
-import { sessionWith } from './session.ts';
+import { openSession, sessionWith } from './session.ts';
 
 /**
  * Follows the binary log of the primary as its replicas do. Each server has files of its own, and what they have in common is which
@@ -80,7 +79,7 @@ export const log: WrittenLog = {
 };
 
 async function sessionAt(host: string, { password }: Access): Promise<Session> {
-  const session = await createConnection(sessionWith({ host, password, timeoutMs: answerTimeoutMs }));
+  const session = await openSession(sessionWith({ host, password, timeoutMs: answerTimeoutMs }));
   // A lost connection ends what is asked on it, too.
   session.on('error', () => undefined);
   return session;

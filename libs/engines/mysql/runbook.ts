@@ -10,6 +10,7 @@ import {
   predecessorLeft,
   runByAnother,
 } from '../../members/situations/birth.ts';
+import { configCorrected } from '../../members/situations/config.ts';
 import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { replacing } from '../../members/situations/replacing.ts';
@@ -38,6 +39,7 @@ import {
   settingsMissing,
   settingsTaken,
   templateOf,
+  withLines,
   withSettings,
 } from './situations/settings.ts';
 import { statusOf } from './status.ts';
@@ -106,6 +108,7 @@ const runbook: Situation<World>[] = [
     versionCorrected,
     imageCorrected,
     specCorrected,
+    configCorrected,
   ],
   ...[claimMissing, podFinished, forming],
   ...kept([
@@ -124,8 +127,7 @@ const runbook: Situation<World>[] = [
   ...kept([settingsMissing, unready, rolling, modeChanged, versionRefused, well]),
 ];
 
-/** Decides what to do for a cluster of MySQL. Pure. */
-export const plan = planBy<MysqlSpec, MysqlSaid, World>({
+const planWithLines = planBy<MysqlSpec, MysqlSaid, World>({
   rules: mysqlRules,
   see(world) {
     const { version, refusal } = versionToRun(world);
@@ -142,3 +144,7 @@ export const plan = planBy<MysqlSpec, MysqlSaid, World>({
   status: statusOf,
   whyIrreplaceable,
 });
+
+/** Decides what to do for a cluster of MySQL. Pure. */
+export const plan: typeof planWithLines = (spec, facts, nowMs) =>
+  planWithLines(spec && withLines(spec, facts), facts, nowMs);

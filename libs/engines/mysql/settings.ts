@@ -44,6 +44,20 @@ export function serverLines(file: string): string[] {
 export const settingsText = (configMap: string, lines: string[]): string =>
   [`${sourceLine}${configMap}`, ...lines, ''].join('\n');
 
+/** Where a pod notes lines that begin so, its member starts with these in place of the ConfigMap's file. */
+export const fileLine = '#| ';
+
+/** These lines as an option file again. All are `loose_`, as some may have been. */
+export function insteadOfFile(lines: string[]): string {
+  const file = lines.flatMap((line) => {
+    if (line.startsWith('!')) return line.slice(0, -1);
+    const [, group = '[mysqld]', name, value = ''] = /^(\[.*?\])?([^=]*)=(.*)$/.exec(line) ?? [];
+    const quote = value.includes('"') ? "'" : '"';
+    return [group, `loose_${name}=${quote}${value}${quote}`];
+  });
+  return ['[mysqld]', ...file].map((line) => `${fileLine}${line}\n`).join('');
+}
+
 const linesOf = (text: string): string[] => text.split('\n').filter((line) => line !== '');
 
 const nameIn = (line: string): string => line.slice(0, line.indexOf('='));

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Template } from '../../../members/rules.ts';
 import { configTaken, hasEnded, takesConfig } from '../../../members/situations/config.ts';
 import type { World as AnyWorld, Situation } from '../../../members/world.ts';
@@ -5,18 +6,29 @@ import type { World } from '../group.ts';
 import { processOf } from '../plan-steps.ts';
 import type { MysqlSpec } from '../resource.ts';
 import type { MysqlFacts, MysqlSaid } from '../said.ts';
-import { settingsIn, settingsText } from '../settings.ts';
+import { insteadOfFile, settingsIn, settingsText } from '../settings.ts';
 import type { ChangeMode } from '../steps.ts';
 
 /** Members get what `my.cnf` says, and the group gets the mode that the spec asks for. */
 
-/** With the settings of the ConfigMap. While that cannot be read, members keep those that they have. */
+/** `spec.config` with the lines of its ConfigMap, so that both are noted when they work, and rolled back together. */
+type Config = MysqlSpec['config'] & { lines?: string[] };
+
+export function withLines(spec: MysqlSpec, { settings }: MysqlFacts): MysqlSpec {
+  if (!spec.config || !settings?.ok || !settings.value) return spec;
+  const config: Config = { ...spec.config, lines: settings.value };
+  return { ...spec, config };
+}
+
+/** With those lines. While the ConfigMap cannot be read, members keep what they have. */
 export function templateOf({ template, spec, facts, pods }: AnyWorld<MysqlSpec, MysqlSaid>): Template {
   const { settings }: MysqlFacts = facts;
   if (!spec.config || !template.config) return template;
-  const lines = settings?.ok && settings.value;
-  const text = lines ? settingsText(spec.config.name, lines) : settingsIn(pods[0]?.config ?? '');
-  return { ...template, config: { ...template.config, text: `${text}${template.config.text}` } };
+  const { name, lines }: Config = spec.config;
+  const isRolledBack = lines && !(settings?.ok && isDeepStrictEqual(settings.value, lines));
+  const own = lines ? settingsText(name, lines) : settingsIn(pods[0]?.config ?? '');
+  const text = `${own}${isRolledBack ? insteadOfFile(lines) : ''}${template.config.text}`;
+  return { ...template, config: { ...template.config, text } };
 }
 
 /** No member starts without it, so none is ended. */
