@@ -2,6 +2,7 @@ import type { Blocked, Step } from '../engine/contract.ts';
 import { isKept, type PodFact } from './facts/facts.ts';
 import { templateOf } from './member-template.ts';
 import { formatMadeWith, podMadeFor } from './objects/made-with.ts';
+import { servesIn } from './serving.ts';
 import { hasEnded, takesConfig } from './situations/config.ts';
 import { differingFields } from './spec-applied.ts';
 import { deletePod, restartAs } from './steps/plan.ts';
@@ -50,10 +51,15 @@ export function renewalOf(
 
 /**
  * A pod that lets its member begin with a backup wants that again whenever its node starts anew, when the backup may be long
- * deleted. Then it is made again without. As long as it runs, nobody restarts it for that.
+ * deleted. Then it is made again without. One that runs is restarted only if it mounts the backup's PVC: a backup pod on another
+ * node could not attach that.
  */
-const wantsBackupAgain = (world: World, pod: PodFact): boolean =>
-  pod.restores === true && hasEnded(pod) && world.notes?.formed === true && isKept(claimOfPod(world, pod));
+function wantsBackupAgain(world: World, pod: PodFact): boolean {
+  const { origin } = world.resource;
+  const mountsBackup = origin !== 'damaged' && origin?.releasesClaim === true && servesIn(world, pod);
+  const isDue = hasEnded(pod) || mountsBackup;
+  return pod.restores === true && isDue && world.notes?.formed === true && isKept(claimOfPod(world, pod));
+}
 
 /**
  * Where the pod would be made again while its claim is being deleted: Kubernetes keeps what the claim has only for as long as

@@ -21,6 +21,8 @@ const origin = backupSource.extend({
   encryption: backupPlace.shape.encryption,
   /** Quorate's own, which fetches the backup. */
   image: z.string(),
+  /** The backup is on a PVC. Members that fetched it restart once, so that they no longer mount it. Absent in earlier releases. */
+  releasesClaim: z.literal(true).optional(),
 });
 
 export type Origin = z.infer<typeof origin>;

@@ -24,6 +24,7 @@ import {
   parseOrigin,
   replacementAnnotation,
 } from '../backup/origin.ts';
+import { restores } from '../backup/pod.ts';
 import { type BackupSpec, backupType } from '../backup/resource.ts';
 import { tellCluster } from '../backup/steps.ts';
 import { timeOf } from '../facts/objects.ts';
@@ -94,7 +95,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     origin: Origin,
     kind: string,
     name: string | undefined,
-    { key, kube, signal }: ObserveContext,
+    { key, kube, resource, signal }: ObserveContext,
   ): Promise<Source> {
     const type = typeOf(kind);
     if (!type) {
@@ -115,8 +116,9 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const clusterSpec = cluster?.['spec'] ? values : null;
     const of = cluster ? { name: cluster.metadata.name, uid: cluster.metadata.uid ?? '' } : null;
     const { smallest = {}, isEachAlone, isUnpacked } = copyingOf(kind) ?? {};
+    const { drill } = (resource?.['spec'] ?? {}) as Partial<RestoreSpec>;
     return {
-      origin,
+      origin: origin.to.claim && !drill ? { ...origin, releasesClaim: true } : origin,
       apiVersion: apiVersionOf(type),
       kind,
       clusterSpec,
@@ -198,6 +200,9 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       ...pullSecretsOf(pods?.items ?? []),
       mayEnd: claims?.items.length !== 0 || !serves,
       formed,
+      ...(begun?.releasesClaim &&
+        claims?.items.length &&
+        pods?.items.some(restores) && { mountsBackup: true }),
       createdAtMs: timeOf(cluster.metadata.creationTimestamp),
       size: sizeIn(cluster['spec'] ?? {}),
       ...(spec.drill &&

@@ -76,6 +76,8 @@ export interface Target {
   serves: boolean;
   /** It has formed: from now on it is a cluster as any other. */
   formed: boolean;
+  /** A member still mounts the PVC of the backup, and is about to restart without it. */
+  mountsBackup?: true;
   /** What it has stays when its members end, as they have claims; or it serves nobody any more. */
   mayEnd: boolean;
   createdAtMs: number;
@@ -130,6 +132,12 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
   const found = target.value;
   if (found?.isReplaced)
     return waiting('Replacing', `${name} puts aside what it has: see its own status`, 'Running');
+  if (found?.isOurs && found.formed && found.mountsBackup)
+    return waiting(
+      'Beginning',
+      `${name} has the data. Its members restart to release the backup's PVC`,
+      'Running',
+    );
   if (found?.isOurs && found.formed) {
     const { wasBefore } = found;
     const said = wasBefore ? doneBefore : done;

@@ -71,6 +71,7 @@ function copyOf(
   const isWhole = () => pods().length === copy.members && pods().every(isReady) && isHealthy();
   async function verify(): Promise<void> {
     await until(`${again} has all its members, and is healthy`, isWhole);
+    assert.doesNotMatch(JSON.stringify(pods()), RegExp(`"claimName":"${backupNames(name).claim}"`));
     for (const { member, verify: verifyAt } of promised) {
       const holders = pods().filter(
         ({ metadata }) => member === '' || metadata.name === member.replace(name, again),
