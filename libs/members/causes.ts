@@ -4,6 +4,7 @@ import { inNamespace } from './advice.ts';
 import { type Hindrance, isKept, type NodeFact, type PodFact } from './facts/facts.ts';
 import { hostOf, nodeOf } from './nodes/state.ts';
 import { refusalCauses } from './refusals.ts';
+import { servesIn } from './serving.ts';
 import { certificateCauses } from './tls.ts';
 import { growthCauses, waitingCause } from './waiting.ts';
 import type { World } from './world.ts';
@@ -66,10 +67,22 @@ export function degraded(world: World, own: Cause[] = []): { condition: Conditio
   };
 }
 
-function conditionOf({ cluster, pods }: World, causes: Cause[]): Condition {
+/** With its own words, if it has said or refused anything. A pod may be ready while its member does not serve. */
+function notServing({ rules, facts }: World, { name, ready }: PodFact): string {
+  const said = facts.members[name];
+  const why =
+    ready && said !== undefined && ((said as { error?: string }).error ?? rules.whyNotServing?.(said));
+  return why ? `${name} (${plain(why)})` : name;
+}
+
+function conditionOf(world: World, causes: Cause[]): Condition {
+  const { cluster, pods } = world;
   const [first] = causes;
   if (!first) {
-    const unready = pods.filter(({ ready }) => !ready).map(({ name }) => name);
+    const isSilent = ({ name }: PodFact) => world.facts.members[name]?.ok === false;
+    const unready = pods
+      .filter((pod) => !servesIn(world, pod) || isSilent(pod))
+      .map((pod) => notServing(world, pod));
     const message =
       unready.length > 0
         ? `not ready, and no fault is known yet: ${unready.join(', ')}`
@@ -238,12 +251,15 @@ const problems: Record<Hindrance['reason'], string> = {
   ResizePending: 'its node does not give it the resources that are asked for',
 };
 
-function actionFor({ template }: World, reason: Hindrance['reason']): string {
+function actionFor({ template, rules, cluster }: World, reason: Hindrance['reason']): string {
+  const replace = rules.isGapless
+    ? ''
+    : `. If its files are damaged: quorate replace POD -n ${cluster.namespace}`;
   const actions: Record<Hindrance['reason'], string> = {
     Unschedulable:
       'make room on a node, or uncordon one, or correct spec.pod (nodeSelector, affinity, tolerations, resources)',
     ImagePull: `correct ${template.paths.image}, or spec.version, or let the node reach the registry`,
-    ContainerFailing: 'read its log with kubectl logs POD; --previous shows the run before',
+    ContainerFailing: `read its log with kubectl logs POD; --previous shows the run before${replace}`,
     PodFailed: 'see why with kubectl describe pod POD; if its claim is left, the member returns by itself',
     ResizePending:
       'make room on the node, or correct spec.pod.resources, or delete the pod: it is made again where there is room',

@@ -45,6 +45,8 @@ export interface Rules<Spec = any, Said = any, Start = any> {
   serves?(said: Said): boolean;
   /** Whether a member that says this runs on without room for its data. Most databases end then, and their last words tell. */
   lacksRoom?(said: Said): boolean;
+  /** In the words of a member that answers and does not serve. */
+  whyNotServing?(said: Said): string | undefined;
   /** What a person does when a member refuses Quorate's login. */
   restoreLogin?: string;
   /** How many of so many members must serve for the database to: `majorityOf`, where they vote. If absent, one. */

@@ -21,6 +21,9 @@ export interface Member extends Connection<Said> {
 
 /** The fields of `/jsz` that matter here. */
 interface Monitored {
+  /** In bytes. */
+  storage?: number;
+  config?: { max_storage: number };
   meta_cluster?: {
     cluster_size: number;
     leader?: string;
@@ -40,6 +43,9 @@ const timeout = 1000;
 
 /** A leader asks its peers each second. Who has not answered for so long is silent, in milliseconds. */
 const silentAfterMs = 3000;
+
+/** A message is refused if it would pass the limit, so the limit itself may never be reached. */
+const fullShare = 0.99;
 
 export function connectMember(ip: string, signal: AbortSignal): Member {
   async function ask<Body>(path: string): Promise<{ ok: boolean; body: Body }> {
@@ -70,11 +76,11 @@ export function connectMember(ip: string, signal: AbortSignal): Member {
   return {
     async look() {
       const [health, { body }, server] = await Promise.all([
-        ask('healthz'),
+        ask<{ error?: string }>('healthz'),
         ask<Monitored>('jsz'),
         ask<{ start: string }>('varz'),
       ]);
-      const { meta_cluster: group } = body;
+      const { meta_cluster: group, storage = 0, config } = body;
       if (!group) throw new Error('JetStream has not started yet');
       const { cluster_size: voters, leader = '', peer = '', replicas } = group;
       const others = replicas?.map(({ name, peer: id, active }) => {
@@ -85,6 +91,8 @@ export function connectMember(ip: string, signal: AbortSignal): Member {
       });
       return {
         ...{ isCurrent: health.ok, isLed: leader !== '', startedAtMs: Date.parse(server.body.start), voters },
+        ...(health.body.error && { complaint: health.body.error }),
+        ...(config && storage > 0 && storage >= fullShare * config.max_storage && { isAtLimit: true }),
         ...(others && { peers: [{ id: peer, name: leader }, ...others] }),
       };
     },

@@ -3,4 +3,4 @@ import { natsRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
 /** Raise the version with every change of what the runbook decides. */
-export const planner = plannerFor(natsRules, 6, plan);
+export const planner = plannerFor(natsRules, 7, plan);

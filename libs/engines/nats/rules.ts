@@ -24,6 +24,10 @@ export interface Peer {
 export interface Said {
   /** It knows the leader, and has all that it should have of every stream. */
   isCurrent: boolean;
+  /** What `/healthz` says if it is not current. */
+  complaint?: string;
+  /** Its streams have reached `max_file_store`, so it refuses messages. */
+  isAtLimit?: true;
   /** It knows of a leader. */
   isLed: boolean;
   /** When its process began. */
@@ -40,9 +44,14 @@ type Start = number[];
 /**
  * From 2.10 on, servers keep several routes to each other. Where some of them are older, as during an upgrade, members may never
  * hear their leader then; so all keep one (NATS, "Cluster Route Pooling"). Older ones do not know that setting.
+ *
+ * NATS' own limit is 75 % of what is free at its start, so it shrinks below the streams' size after a restart (nats-server issue 5871).
  */
 const begin = `echo 'accounts { $SYS { users: [{ user: ${system.user}, password: ${system.pass} }] } }' >/data/nats.conf
 case $(nats-server --version) in *v2.9.*) ;; *) echo 'cluster { pool_size: -1 }' >>/data/nats.conf ;; esac
+free=$(($(stat -f -c '%a * %S' /data)))
+used=$(du -sk /data/jetstream 2>/dev/null | cut -f 1)
+echo "jetstream { max_file_store: $(((free + \${used:-0} * 1024) / 4 * 3)) }" >>/data/nats.conf
 exec nats-server --config /data/nats.conf "$@"`;
 
 const hasJetStream = { httpGet: { path: '/healthz?js-enabled-only=true', port: ports.monitor } };
@@ -79,6 +88,7 @@ export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
   }),
   listed: (said) => (said.ok ? (said.value.peers ?? []).map(({ name }) => name) : []),
   serves: (said) => said.ok && said.value.isCurrent,
+  whyNotServing: (said) => (said.ok ? said.value.complaint : undefined),
   needed: majorityOf,
   tie,
   role: (said) => (said.ok ? (said.value.peers ? 'leader' : 'follower') : undefined),

@@ -1,4 +1,5 @@
 import type { Answer } from '../../engine/contract.ts';
+import type { Cause } from '../../members/causes.ts';
 import { memberNumber } from '../../members/names.ts';
 import { planBy } from '../../members/plan.ts';
 import {
@@ -142,9 +143,22 @@ const startingAfterLoad: Situation = {
   },
 };
 
+const storeFull = ({ facts }: World<NatsSpec, Answer<Said>>): Cause[] =>
+  Object.entries(facts.members)
+    .filter(([, said]) => said.ok && said.value.isAtLimit)
+    .map(([object]) => ({
+      reason: 'DiskFull',
+      object,
+      problem: 'its streams have reached max_file_store, which is 75 % of its volume, so it refuses messages',
+      action:
+        'purge streams. Or raise spec.storage.size, and restart one member after another: kubectl delete pod POD',
+      sinceMs: 0,
+    }));
+
 export const plan = planBy<NatsSpec, Answer<Said>>({
   rules: natsRules,
   whyIrreplaceable,
+  causes: storeFull,
   runbook: [
     ...[paused, badName, predecessorLeft, dataFound, replacing],
     ...[notesDamaged, notesLost, notesOutdated(), originDamaged, notBegun],
