@@ -25,11 +25,13 @@ export const isGuarded = (copied: number): boolean => copied >= copies;
 const rolesIn = async ({ query }: Session): Promise<string[]> =>
   (await query('SELECT role FROM system_auth.roles')).map(([role]) => textOf(role)).sort();
 
+/** The user and the version of its password, if this role is Quorate's marker. A DBA's own roles may have a colon too. */
+const markerIn = (role: string): string[] | undefined =>
+  /^([a-z][a-z0-9_]*):([0-9a-f]{12})$/.exec(role)?.slice(1);
+
 /** By the name of each user, which password it was told last. */
 export const usersIn = async (session: Session): Promise<Record<string, string>> =>
-  Object.fromEntries(
-    (await rolesIn(session)).flatMap((role) => (role.includes(':') ? [role.split(':')] : [])),
-  );
+  Object.fromEntries((await rolesIn(session)).map(markerIn).filter((marker) => marker !== undefined));
 
 /** It may be there with an older password. */
 export async function makeOwnUser({ query }: Session, password: string): Promise<void> {
@@ -65,10 +67,11 @@ export function accessKeeper(inSession: (run: (session: Session) => Promise<void
         if (name === app) await query(`GRANT CREATE ON ALL KEYSPACES TO ${quoted(name)}`);
         const told = `${name}:${version}`;
         await query(`CREATE ROLE IF NOT EXISTS ${quoted(told)}`);
-        await drop(session, (role) => role.startsWith(`${name}:`) && role !== told);
+        await drop(session, (role) => markerIn(role)?.[0] === name && role !== told);
       }),
     // Keyspaces belong to who makes them.
     keepDatabase: async () => undefined,
-    endUser: (name) => inSession((session) => drop(session, (role) => role.split(':')[0] === name)),
+    endUser: (name) =>
+      inSession((session) => drop(session, (role) => role === name || markerIn(role)?.[0] === name)),
   } satisfies AccessKeeper;
 }

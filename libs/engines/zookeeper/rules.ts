@@ -48,12 +48,21 @@ function template(spec: ZookeeperSpec): Template {
   };
 }
 
-/** Whether the server answers so to this word. `isTls`: it hears nothing else. */
-function answers(word: string, answer: string, isTls = false): string {
-  const tls = `printf ${word} | openssl s_client -quiet -connect $HOSTNAME:${ports.client} 2>/dev/null | grep -q ${answer}`;
-  const plain = `exec 3<>/dev/tcp/$HOSTNAME/${ports.client}; printf ${word} >&3; grep -q ${answer} <&3`;
+/** Whether the server answers so to this request. `isTls`: it hears nothing else. */
+function answers(request: string, answer: string, isTls = false, port = ports.client): string {
+  const tls = `printf ${request} | openssl s_client -quiet -connect $HOSTNAME:${port} 2>/dev/null | grep -q ${answer}`;
+  const plain = `exec 3<>/dev/tcp/$HOSTNAME/${port}; printf ${request} >&3; grep -q ${answer} <&3`;
   return isTls ? tls : plain;
 }
+
+/** Without a quorum it does not serve. When clients have taken all of `maxCnxns`, only its AdminServer tells. */
+const isServing = (isTls: boolean | undefined): string =>
+  [
+    answers('srvr', '^Mode:', isTls),
+    answers(String.raw`'GET /commands/srvr HTTP/1.0\r\n\r\n'`, 'server_state', isTls, ports.admin),
+  ]
+    .map((question) => `(${question})`)
+    .join(' || ');
 
 function process({
   cluster,
@@ -77,8 +86,7 @@ function process({
     variables: [{ name: 'PASSWORD', valueFrom: password }],
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
-    // Without a majority it does not serve.
-    readinessProbe: readinessBy(answers('srvr', '^Mode:', tls?.members?.isOnly), 'bash'),
+    readinessProbe: readinessBy(isServing(tls?.members?.isOnly), 'bash'),
     // However long it takes to read its data. Its port is open before that.
     startupProbe: {
       exec: { command: ['bash', '-c', answers('ruok', 'imok', tls?.members?.isOnly)] },
