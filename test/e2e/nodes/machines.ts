@@ -32,6 +32,20 @@ export function leaderNode(cluster: Living): string {
   return (nodes.find(({ loss }) => loss === 'Failover') ?? nodes[0])?.name ?? '';
 }
 
+/** The node that the test's clients depend on. For Kafka that has the leader of their partition, which alone takes their writes. */
+export async function writingNode(cluster: Living): Promise<string> {
+  const { life, pods, until } = cluster;
+  if (life.engine !== 'kafka') return leaderNode(cluster);
+  const ifItWrites = async (pod: KubeObject) => {
+    const client = life.connect(addressesOf([pod], life.port).join(), { timeoutMs: 5000 });
+    await client.put('probe', '').finally(client.close);
+    return nodeOf(pod);
+  };
+  return String(
+    await until('a broker takes writes', () => Promise.any(pods().map(ifItWrites)).catch(() => undefined)),
+  );
+}
+
 /** At full strength, and no node has what it cannot do without. */
 export async function isSpread(cluster: Living): Promise<void> {
   await cluster.rests(cluster.life.members);

@@ -10,12 +10,12 @@ import { type Living, living } from '../lives/living.ts';
 import {
   type Application,
   isSpread,
-  leaderNode,
   machine,
   nodeOf,
   placementOf,
   startApplication,
   writeInside,
+  writingNode,
 } from '../nodes/machines.ts';
 import { conditionOf, openStage, statusOf } from '../stage.ts';
 
@@ -71,8 +71,9 @@ async function quorateNode(): Promise<string> {
 /** Until each cluster has lost the node of its leader. */
 async function strikeLeaders(what: string, [begin, end]: ['off', 'on'] | ['cut', 'join']): Promise<void> {
   for (let left = clusters; left[0]; ) {
-    const node = leaderNode(left[0]);
-    const led = left.filter((cluster) => leaderNode(cluster) === node);
+    const nodes = await Promise.all(left.map(writingNode));
+    const [node = ''] = nodes;
+    const led = left.filter((_, index) => nodes[index] === node);
     const hit = clusters.filter(hasMemberOn(node));
     const inside = begin === 'cut' ? led.filter(({ life }) => !life.isEachAlone) : [];
     const verifiers = await Promise.all(inside.map((cluster) => writeInside(node, cluster)));
