@@ -48,11 +48,12 @@ const filesAtOnce = { sandbox: 3, real: 2 };
  * the interrupted restores and a ring of five are each as much as two cores can carry.
  */
 const alone: Record<'sandbox' | 'real', string[]> = {
-  sandbox: ['cassandra'],
+  sandbox: ['cassandra', 'mishaps', 'stalls'],
   real: [
     'life',
     'smoke',
     'interrupted',
+    'mishaps',
     'installed',
     'node',
     'operator-upgrade',

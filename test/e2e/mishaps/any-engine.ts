@@ -1,0 +1,64 @@
+import assert from 'node:assert/strict';
+import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Living } from '../lives/living.ts';
+import { conditionOf, statusOf } from '../stage.ts';
+import { containerOf, isReady } from '../watched.ts';
+import { ipOf, says, stage, watched } from './story.ts';
+
+/** Mishaps that are the same for several engines. */
+
+/** It is noticed, no member restarts, and all is well again when the Secret is back. */
+export async function secretIsDeleted(cluster: Living): Promise<void> {
+  const name = `${cluster.name}-password`;
+  const containers = cluster.pods().map(containerOf);
+  const { metadata, ...secret } = (await stage.get('secret', name)) ?? assert.fail(name);
+  await stage.kubectl('delete', 'secret', name);
+  await says(cluster, 'Blocked', /^PasswordMissing: .*is gone/);
+  await stage.apply({ ...secret, metadata: { name, labels: metadata.labels ?? {} } });
+  await cluster.rests(cluster.life.members);
+  assert.deepEqual(cluster.pods().map(containerOf), containers);
+}
+
+/** `spoil` gives a setting with which no member starts, and `mend` takes it back. */
+export async function settingIsRefused(
+  cluster: Living,
+  spoil: () => Promise<unknown>,
+  mend: () => Promise<unknown>,
+): Promise<void> {
+  const { name, life, pods, until } = cluster;
+  const isRolledBack = () =>
+    pods().filter(isReady).length === life.members &&
+    watched.decisions(name).at(-1)?.plan?.reason === 'SettingsRefused';
+  await spoil();
+  await until('it is rolled back', isRolledBack);
+  await cluster.loses(`pod/${cluster.leader()}`);
+  await until('a new pod starts with the settings that worked', isRolledBack);
+  await says(cluster, 'SpecApplied', /^SettingsRefused/);
+  await mend();
+  await cluster.rests(life.members);
+}
+
+/** Clients hold more connections to the leader than it takes, for longer than a probe and a poll need. */
+export async function connectionsAreTaken(cluster: Living, count: number): Promise<void> {
+  const { life, pods, pod, resource } = cluster;
+  const [leader, containers] = [cluster.leader(), pods().map(containerOf)];
+  const open = () =>
+    connect(life.port, ipOf(pod(leader)))
+      .on('error', () => undefined)
+      .resume();
+  let sockets = Array.from({ length: count }, open);
+  try {
+    for (let turn = 0; turn < 150; turn++) {
+      await sleep(200);
+      sockets = sockets.map((socket) => (socket.closed ? open() : socket));
+    }
+    assert.ok(pods().every(isReady), 'no probe fails');
+    if (statusOf(resource()).readyMembers !== life.members)
+      assert.match(conditionOf(resource(), 'Degraded')?.message ?? '', RegExp(leader));
+  } finally {
+    for (const socket of sockets) socket.destroy();
+  }
+  await cluster.rests(life.members);
+  assert.deepEqual([cluster.leader(), pods().map(containerOf)], [leader, containers]);
+}

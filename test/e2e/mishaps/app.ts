@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict';
+import { uidsOf } from '../lives/living.ts';
+import { isReady } from '../watched.ts';
+import { isReal, says, story } from './story.ts';
+
+/** What users report of StatefulSets. The numbers are issues of kubernetes/kubernetes. */
+
+story('app', {}, (cluster, phase) => {
+  const { pods, rests, patch, life, until } = cluster;
+  const { image, command } = life.spec as { image: string; command: string[] };
+
+  /** Only the last member gets the edit, the status names the cause, and to take it back is enough. */
+  async function isTakenBack(bad: object, cause: RegExp, good: object): Promise<void> {
+    const others = uidsOf(pods().slice(0, 2));
+    await patch(bad);
+    await says(cluster, 'Degraded', cause);
+    assert.deepEqual(uidsOf(pods().filter(isReady)), others);
+    await patch(good);
+    await rests(3);
+  }
+
+  phase('a rollout of an image that does not exist is rolled back (67250)', () =>
+    isTakenBack({ image: image.replace(/:[^:]*$/, ':0.0.1') }, /^ImagePull: app-2/, { image }),
+  );
+
+  phase('so is one that crashes (60164)', () =>
+    isTakenBack({ command: [...command, '--no-such-flag'] }, /^ContainerFailing: app-2/, { command }),
+  );
+
+  phase('a broken last member does not hold up a scale-in', async () => {
+    await patch({ command: ['false'] });
+    await says(cluster, 'Degraded', /^ContainerFailing: app-2/);
+    await patch({ members: 2, command });
+    await rests(2);
+    await patch({ members: 3 });
+    await rests(3);
+  });
+
+  phase('members that are only ready together all return after an outage', async () => {
+    const others = 'for n in 0 1 2; do redis-cli -h "app-$n.app" -p 8080 ping | grep -q PONG || exit 1; done';
+    await patch({ ready: { tcpSocket: null, exec: { command: ['sh', '-c', others] } } });
+    await cluster.oneByOne('has the probe', (pod) => JSON.stringify(pod['spec']).includes('PONG'));
+    await cluster.loses(...pods().map(({ metadata }) => `pod/${metadata.name}`));
+    await rests(3);
+  });
+
+  if (isReal)
+    phase('volumes grow with the spec (68737)', async () => {
+      await patch({ storage: { size: '1200Mi' } });
+      await until('all have grown', () =>
+        cluster.claims().every(({ status }) => JSON.stringify(status).includes('1200Mi')),
+      );
+      await rests(3);
+    });
+});

@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict';
+import { textOf } from '../../../libs/engines/cassandra/session.ts';
+import { fromLaptop } from '../command-line.ts';
+import { askerOf } from '../lives/cassandra.ts';
+import { watchedLife } from '../lives/living.ts';
+import { statusOf } from '../stage.ts';
+import { containerOf } from '../watched.ts';
+import { connectionsAreTaken, secretIsDeleted } from './any-engine.ts';
+import { says, shell, stage, story } from './story.ts';
+
+/** The numbers are those of public reports. */
+
+story(
+  'cassandra',
+  { spec: { racks: null, config: { native_transport_max_concurrent_connections: 20 } } },
+  (cluster, phase) => {
+    const { pods, rests, patch, until } = cluster;
+    const first = () => pods()[0]?.metadata.name ?? '';
+    const ask = (...statements: string[]) => askerOf(cluster)(first(), ...statements);
+    const hasRow = async () =>
+      assert.equal(textOf((await ask('SELECT what FROM shop.orders'))[0]?.[0]), '数据');
+
+    phase(
+      'system_auth gets three replicas, as guides advise: it is put back, and roles with a colon stay',
+      async () => {
+        await ask(
+          "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}",
+          'CREATE TABLE IF NOT EXISTS shop.orders (id int PRIMARY KEY, what text)',
+          "INSERT INTO shop.orders (id, what) VALUES (1, '数据')",
+          'CREATE ROLE IF NOT EXISTS team',
+          'CREATE ROLE IF NOT EXISTS "team:readers"',
+          "ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}",
+        );
+        const replication =
+          "SELECT toJson(replication) FROM system_schema.keyspaces WHERE keyspace_name = 'system_auth'";
+        await until('it is back', async () => textOf((await ask(replication))[0]?.[0]).includes('"50"'));
+        await rests(3);
+        assert.equal(
+          (await ask("SELECT role FROM system_auth.roles WHERE role IN ('team', 'team:readers')")).length,
+          2,
+        );
+      },
+    );
+
+    phase('clients take all connections', () => connectionsAreTaken(cluster, 30));
+    phase('its Secret is deleted', () => secretIsDeleted(cluster));
+
+    phase('a scale-in is taken back during the decommission (scylla-operator 1189)', async () => {
+      await patch({ members: 2 });
+      await until('a member is told to leave', () =>
+        JSON.stringify(pods()).includes('"quorate.io/command":"decommission'),
+      );
+      await patch({ members: 3 });
+      await rests(3);
+      await hasRow();
+    });
+
+    phase(
+      'all restart, and the commit log of the first is damaged (cass-operator 750, docker-library/cassandra 246)',
+      async () => {
+        const damaged = first();
+        await shell(damaged, 'head -c 4096 /dev/urandom >/data/commitlog/CommitLog-7-1.log');
+        await cluster.loses(...pods().map(({ metadata }) => `pod/${metadata.name}`));
+        await until('the others serve', () => statusOf(cluster.resource()).readyMembers === 2);
+        await says(cluster, 'Degraded', RegExp(`^ContainerFailing: ${damaged}.*quorate replace`, 's'));
+        await fromLaptop(stage, 'replace', damaged, '--yes', '--namespace', stage.namespace);
+        await until('it is gone', () => first() !== damaged);
+        await rests(3);
+        await hasRow();
+      },
+    );
+
+    phase("Quorate's password is changed: the status says so, and no member restarts", async () => {
+      const containers = pods().map(containerOf);
+      await ask("ALTER ROLE quorate WITH PASSWORD = 'mine'");
+      await says(cluster, 'Degraded', /^LoginRefused/);
+      assert.deepEqual(pods().map(containerOf), containers);
+    });
+  },
+  watchedLife,
+);

@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { produceV9 } from '@platformatic/kafka';
+import { speakTo } from '../../../libs/engines/kafka/connection.ts';
+import { ofTopic, settingsOf } from '../../../libs/engines/kafka/topic-requests.ts';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { restoreCopy } from '../lives/copy.ts';
+import { fetchFrom } from '../lives/kafka-stream.ts';
+import { watchedLife } from '../lives/living.ts';
+import { connectionsAreTaken } from './any-engine.ts';
+import { ipOf, says, story, watched } from './story.ts';
+
+story(
+  'kafka',
+  { spec: { members: 1, config: { 'max.connections': 50 } }, members: 1 },
+  (cluster, phase) => {
+    const { pods, patch, until, rests, life } = cluster;
+    const retention = () =>
+      speakTo(
+        ipOf(pods()[0] ?? assert.fail()),
+        AbortSignal.timeout(5000),
+        undefined,
+      )(life.port, async (connection, kafka) => {
+        const asked = [
+          { resourceType: ofTopic, resourceName: 'orders', configurationKeys: ['retention.ms'] },
+        ];
+        return (await settingsOf(connection, kafka, asked)).get('orders retention.ms');
+      });
+
+    phase('a topic with a misspelt setting holds up no other', async () => {
+      await patch({
+        topics: [
+          { name: 'bad', config: { 'retentoin.ms': 1 } },
+          { name: 'orders', partitions: 2, config: { 'retention.ms': 1000 } },
+        ],
+      });
+      await until('the good edit is done', async () => (await retention()) === '1000');
+      await says(cluster, 'Blocked', /retentoin\.ms/);
+    });
+
+    phase('a setting that leaves the spec returns to its default', async () => {
+      await patch({ topics: [{ name: 'orders', partitions: 2 }] });
+      await rests(1);
+      assert.equal(await retention(), String(7 * 86_400_000));
+    });
+
+    phase('clients take all connections', () => connectionsAreTaken(cluster, 80));
+
+    phase('awkward data comes back from a backup', async () => {
+      const topic = 'a.B_c-'.padEnd(249, 'x');
+      const odd = Buffer.from([0, 255, 10]);
+      const config = { 'cleanup.policy': 'compact', 'max.message.bytes': 8_000_000 };
+      await patch({ topics: [{ name: topic, partitions: 1, config }] });
+      await rests(1);
+      const at = (member: KubeObject) => speakTo(ipOf(member), AbortSignal.timeout(20_000), undefined);
+      const records = [
+        { key: odd, value: Buffer.alloc(0), timestamp: 1n },
+        {
+          key: Buffer.from('数据'),
+          value: randomBytes(3_000_000),
+          headers: new Map([[Buffer.from('ü'), odd]]),
+        },
+        // A tombstone.
+        { key: Buffer.from('deleted'), value: null as unknown as Buffer },
+      ];
+      const contentOf = (member: KubeObject) =>
+        at(member)(life.port, async (connection) => (await fetchFrom(connection, topic, 0, 0n)).messages);
+      const first = pods()[0] ?? assert.fail();
+      for (const record of records)
+        await at(first)(life.port, (connection) =>
+          produceV9.api.async(connection, -1, 5000, [{ topic, partition: 0, ...record }]),
+        );
+      const before = await contentOf(first);
+      assert.equal(before.length, records.length);
+      const copy = await restoreCopy(cluster);
+      await copy.verify();
+      assert.deepEqual(await Promise.any(watched.pods(copy.name).map(contentOf)), before);
+    });
+  },
+  watchedLife,
+);
