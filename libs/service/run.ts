@@ -1,3 +1,4 @@
+import { format } from 'node:util';
 import type { Registry } from 'prom-client';
 import type { z } from 'zod';
 import { readConfig, type Settings } from './config.ts';
@@ -33,6 +34,8 @@ export async function runService<Schema extends z.ZodType<Settings>>(
     return;
   }
   await runProcess(name, async ({ log, signal }) => {
+    // Database drivers warn there. Every line of the log is JSON.
+    console.warn = (...parts: unknown[]) => log.warn({}, format(...parts));
     const config = readConfig(schema);
     const metrics = createMetrics(name);
     const health = createHealth();

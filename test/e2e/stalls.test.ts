@@ -50,7 +50,7 @@ async function stall(cluster: Living, untilMs: number): Promise<void> {
   console.log(`passed ${name}: ${stalls} stalls and no failover; ${cluster.takePause()}`);
 }
 
-test('a primary that stalls for 2 s stays the primary', { timeout: Number.POSITIVE_INFINITY }, async ({
+test('a primary that stalls for 2 s stays the primary', { timeout: (Number(MINUTES) + 10) * 60_000 }, async ({
   signal,
 }) => {
   await Promise.all(clusters.map(chapters['it is created']));

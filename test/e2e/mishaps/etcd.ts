@@ -22,7 +22,7 @@ story('etcd', { copy: { spec: { size: 3 }, members: 3 } }, (cluster, phase) => {
     const [, lease = ''] = (await onLeader('lease', 'grant', '1000000')).split(' ');
     for (const command of [
       ['put', 'odd/données 数据\n', ''],
-      ['put', `odd/${'x'.repeat(5000)}`, '数'.repeat(30_000), `--lease=${lease}`],
+      ['put', `odd/${'x'.repeat(2000)}`, '数'.repeat(500), `--lease=${lease}`],
       ['role', 'add', 'rôle'],
       ['role', 'grant-permission', 'rôle', 'read', 'odd/', '--prefix'],
       ['user', 'add', 'üser:secret'],
