@@ -32,7 +32,7 @@ import {
   type Position,
   type ServerFact,
 } from './said.ts';
-import { type SlotKeeper, slotKeeper, withDatabase } from './slots.ts';
+import { type SlotKeeper, slotKeeper, withDatabase } from './slot-keeper.ts';
 import { obstaclesOf, type SuccessorKeeper, successorKeeper, uncopiedOf } from './successor.ts';
 
 /** What is asked of one server, and told to it. */
