@@ -34,7 +34,7 @@ story(
           { name: 'orders', partitions: 2, config: { 'retention.ms': 1000 } },
         ],
       });
-      await until('the good edit is done', async () => (await retention()) === '1000');
+      await until('the good edit is done', async () => (await retention().catch(String)) === '1000');
       await says(cluster, 'Blocked', /retentoin\.ms/);
     });
 
