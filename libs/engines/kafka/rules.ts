@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { memberHost } from '../../members/names.ts';
 import type { PodSpec } from '../../members/pod-spec.ts';
+import { readinessBy } from '../../members/probe.ts';
 import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
 import { majorityOf } from '../../members/serving.ts';
 import { claimFor, ownPaths } from '../../members/spec.ts';
@@ -76,6 +77,10 @@ function template(spec: KafkaSpec): Template {
 const idOf = (name: string): string =>
   createHash('sha256').update(name).digest().subarray(0, 16).toString('base64url');
 
+/** At `max.connections` Kafka stops accepting, so a TCP probe would time out and restart a broker that serves. 0A is the state LISTEN. */
+const listensOn = (port: number): string =>
+  `grep -qs ':${port.toString(16).toUpperCase()} 0*:0000 0A' /proc/net/tcp6 /proc/net/tcp`;
+
 function process({ cluster, number, start, template }: NewMember<KafkaSpec, Start>): MemberProcess {
   const { namespace, name } = cluster;
   const { tls, group } = template;
@@ -102,15 +107,17 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
     dataFolder,
     learnsZone: true,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
-    readinessProbe: { tcpSocket: { port }, periodSeconds: 2, timeoutSeconds: 3 },
+    readinessProbe: readinessBy(listensOn(port)),
     // However long it takes to read its data after a crash.
     startupProbe: {
       tcpSocket: { port },
       ...{ periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
     },
     livenessProbe: {
-      tcpSocket: { port },
-      ...{ periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
+      exec: { command: ['sh', '-c', listensOn(port)] },
+      periodSeconds: 30,
+      timeoutSeconds: 15,
+      failureThreshold: 3,
     },
     // It hands over its partitions, and writes what it has in memory. Without a majority, it waits for one for five minutes.
     endsWithinSeconds: 330,
