@@ -45,7 +45,7 @@ export function mendPassword(world: World): Step[] {
 const lost = ({ cluster, template }: World): Blocked => ({
   rule: 'nobody comes to members without the password that they have',
   evidence: `secret ${passwordSecretName(cluster.name)} is gone, and members still ask for what it held`,
-  action: `create it again, with the password of before as its entry "password"${template.password?.members ? ', and that of members as "members"' : ''}`,
+  action: `create it again, with the password of before as its entry "password"${template.password?.members ? ', and that of members as "members"' : ''}. A member that still runs has the values: kubectl exec POD -- printenv`,
 });
 
 /** Somebody has made a Secret of this name before. */
@@ -84,7 +84,8 @@ export const passwordMissing: Situation = {
     // Where no client has it, members get another one, as other settings.
     const isNeeded = world.template.password?.members !== 'only';
     if (holders.length > 0 && isNeeded)
-      return { message: 'the password is lost', about: holders, blocked: lost(world) };
+      // No event tells when the Secret is back.
+      return { message: 'the password is lost', about: holders, blocked: lost(world), requeueAfterMs: 5000 };
     if (!world.template.password) return undefined;
     const why = 'the password of clients and members';
     return { message: `${why} is made`, steps: [stepOf(world, 'createPassword', why)], requeueAfterMs: 500 };
