@@ -122,3 +122,16 @@ test('a restore of an etcd that cannot raise its revision has a warning', () => 
   assert.match(etcdCopying.warning?.({ version: '3.4.23' }) ?? '', /watches that resume miss events/);
   assert.equal(etcdCopying.warning?.({}), undefined);
 });
+
+for (const name of ['postgres', 'mysql', 'redis', 'mongodb', 'cassandra'] as const)
+  test(`${name}: the status names a password Secret that does not exist`, async () => {
+    const named =
+      name === 'mysql' ? { rootPasswordSecret: { name: 'typo' } } : { password: { secret: 'typo' } };
+    const { status } = await simulated(name, named).until(
+      'it waits',
+      ({ reason }) => reason === 'PasswordMissing',
+    );
+    const degraded = status?.conditions.find(({ type }) => type === 'Degraded');
+    assert.deepEqual([degraded?.status, degraded?.reason], ['True', 'PasswordMissing']);
+    assert.match(degraded?.message ?? '', /kubectl -n default create secret generic typo/);
+  });

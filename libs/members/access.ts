@@ -152,14 +152,23 @@ export function accessChange(
   return said.length === 0 ? undefined : { ...change, why: said.join('; ') };
 }
 
-/** Who has no password has no user. */
+/** Secrets that the spec names for passwords, and that have none. */
 export function accessCauses({ template, facts }: World): Cause[] {
   const versions = facts.users?.ok ? facts.users.value : {};
-  return (template.users ?? [])
-    .filter(({ name }) => versions[name] === null)
-    .map(({ name, secret }) => ({
-      ...{ reason: 'PasswordMissing', object: `user ${name}`, sinceMs: 0 },
-      problem: `secret ${secret} has no entry "password"`,
-      action: `kubectl create secret generic ${secret} --from-literal=password=...; or take the user out of spec.users`,
-    }));
+  const cause = (name: string, secret: string, otherwise: string): Cause => ({
+    reason: 'PasswordMissing',
+    object: `user ${name}`,
+    sinceMs: 0,
+    problem: `secret ${secret} has no entry "password"`,
+    action: `kubectl create secret generic ${secret} --from-literal=password=...; or ${otherwise}`,
+  });
+  const { missingSecret } = facts;
+  return [
+    ...(missingSecret
+      ? [cause(template.user ?? 'default', missingSecret, 'correct its name in the spec')]
+      : []),
+    ...(template.users ?? [])
+      .filter(({ name }) => versions[name] === null)
+      .map(({ name, secret }) => cause(name, secret, 'take the user out of spec.users')),
+  ];
 }

@@ -44,7 +44,7 @@ export async function observeWithCredentials<Said extends { ok: boolean }>(
   hasPassword = true,
 ): Promise<Facts<Said>> {
   const { key: cluster, resource } = context;
-  const { fact, passwords } = hasPassword ? await readPassword(rules, context) : {};
+  const { fact, passwords, missingSecret } = hasPassword ? await readPassword(rules, context) : {};
   const read = secretReader(rules, context);
   const own = ownCertificate(cluster.name);
   const authority = async () => (await read(own.secret))?.[own.authority];
@@ -69,6 +69,7 @@ export async function observeWithCredentials<Said extends { ok: boolean }>(
   const secret = passwords?.members;
   const facts = {
     ...{ ...(await observe(rules, questions, context)), ...(fact && { password: fact }) },
+    ...(missingSecret !== undefined && { missingSecret }),
     ...(users && secret !== undefined && { users: await answer(() => readUsers(context, users, secret)) }),
   };
   const isUsed = facts.pods.ok && filesUsed(facts.pods.value).length > 0;

@@ -73,7 +73,7 @@ export function versionOf(secret: KubeObject | undefined): string {
 export async function readPassword(
   rules: Rules,
   { key, kube, resource, signal }: ObserveContext,
-): Promise<{ fact: Answer<PasswordFact | null>; passwords?: Passwords }> {
+): Promise<{ fact: Answer<PasswordFact | null>; passwords?: Passwords; missingSecret?: string }> {
   const spec = rules.resource.spec.safeParse(resource?.['spec']);
   const asked = spec.success ? rules.template(spec.data).password : undefined;
   const read = (name: string) => kube.get(resourceTypes.secret, key.namespace, name, signal);
@@ -85,9 +85,10 @@ export async function readPassword(
     const isOwn = controller === undefined || controller.uid === resource?.metadata.uid;
     const { password, next, previous, members } = entriesOf(isOwn ? secret : undefined);
     const isForeign = secret && members === undefined && !isMadeFor(secret, key, resource?.metadata.uid);
-    if (!secret || password === undefined || (isForeign && spec.success && !asked))
-      return { fact: { ok: true, value: null } };
     const wanted = asked?.secret === undefined ? undefined : entriesOf(await read(asked.secret))['password'];
+    const missing = asked?.secret !== undefined && wanted === undefined && { missingSecret: asked.secret };
+    if (!secret || password === undefined || (isForeign && spec.success && !asked))
+      return { fact: { ok: true, value: null }, ...missing };
     const other = next ?? previous;
     const fact: PasswordFact = {
       version: versionOf(secret),
@@ -101,6 +102,7 @@ export async function readPassword(
     };
     return {
       fact: { ok: true, value: fact },
+      ...missing,
       passwords: {
         password,
         ...(other !== undefined && { other }),

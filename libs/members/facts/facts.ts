@@ -22,6 +22,8 @@ export interface Facts<Said = unknown> {
   budgets: Answer<ShapedFact<BudgetShape>[]>;
   /** Its password, where its database has one. */
   password?: Answer<PasswordFact | null>;
+  /** The Secret that the spec names for the password, if it is missing or has no entry `password`. */
+  missingSecret?: string;
   /** What the Secrets of its users have, where its spec asks for any. */
   users?: Answer<UsersFact>;
   /** What keeps its log, where its database has one. */

@@ -4,6 +4,7 @@ import { createConnection } from 'mysql2/promise';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { restoreCopy } from '../lives/copy.ts';
 import { watchedLife } from '../lives/living.ts';
+import { mysqlLife } from '../lives/mysql.ts';
 import { containerOf } from '../watched.ts';
 import { settingIsRefused } from './any-engine.ts';
 import { awkward, ipOf, says, stage, story, watched } from './story.ts';
@@ -20,7 +21,7 @@ const settings = (more: string) => ({
 story(
   'mysql',
   {
-    needs: [settings('')],
+    needs: [...(mysqlLife.needs ?? []), settings('')],
     spec: { members: 1, config: { name: 'my-cnf' } },
     members: 1,
     copy: { spec: { members: 2 }, members: 2 },
