@@ -64,7 +64,13 @@ story(
         { key: Buffer.from('deleted'), value: null as unknown as Buffer },
       ];
       const contentOf = (member: KubeObject) =>
-        at(member)(life.port, async (connection) => (await fetchFrom(connection, topic, 0, 0n)).messages);
+        at(member)(life.port, async (connection) => {
+          // The old timestamp rolls the segment, and a fetch reads only one.
+          const fetches = [];
+          for (const offset of records.keys())
+            fetches.push(await fetchFrom(connection, topic, 0, BigInt(offset)));
+          return fetches.flatMap(({ messages }) => messages.slice(0, 1));
+        });
       const first = pods()[0] ?? assert.fail();
       for (const record of records)
         await at(first)(life.port, (connection) =>
