@@ -2,11 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { stringify } from 'yaml';
-import { definitionsOf } from '../libs/engine/definitions.ts';
 import { engines } from '../libs/engines/index.ts';
 import { engineNames, exampleCluster } from '../libs/engines/names.ts';
 import { crdOf } from '../libs/kube/crd.ts';
 import type { KubeObject } from '../libs/kube/object.ts';
+import { definitionsOf } from '../libs/reconciler/definitions.ts';
 import { ensurePrograms } from '../services/cli/toolchain/ensure.ts';
 import { replicatedDefaults, valuesMarkdown, valuesSchema, valuesYaml } from './chart/documents.ts';
 import { rightsTemplates } from './chart/rights.ts';
@@ -72,11 +72,11 @@ generate(`${chart}/templates/_engines.tpl`, [rightsTemplates(engines), ...firstC
 generate(`${chart}/templates/_defaults.tpl`, replicatedDefaults());
 generate(`${chart}/values.yaml`, valuesYaml());
 generate(`${chart}/values.schema.json`, valuesSchema());
-generate('docs/values.md', valuesMarkdown());
-generate('docs/decision-record.md', decisionMarkdown());
+generate('docs/reference/chart-values.md', valuesMarkdown());
+generate('docs/reference/decision-record.md', decisionMarkdown());
 generate('deploy/schemas/decision.schema.json', decisionJsonSchema());
-generate('docs/versions.md', versionsMarkdown());
-generate('docs/settings.md', settingsMarkdown());
+generate('docs/reference/versions.md', versionsMarkdown());
+generate('docs/reference/settings.md', settingsMarkdown());
 generate('deploy/manifests/quorate.yaml', await manifests());
 
 /** The chart with its defaults, for `kubectl apply`. */

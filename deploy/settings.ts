@@ -20,7 +20,7 @@ const sections: [title: string, about: string, shape: Shape][] = [
   ['Console', '', without(consoleSettings.shape, settings.shape)],
 ];
 
-/** `docs/settings.md`: every setting of the services, from the schemas that read them. */
+/** `docs/reference/settings.md`: every setting of the services, from the schemas that read them. */
 export function settingsMarkdown(): string {
   const parts = sections.map(([title, about, shape]) => {
     const rows = Object.entries(shape).map(([name, field]) => {

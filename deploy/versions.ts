@@ -1,7 +1,7 @@
 import { versions } from '../libs/engines/versions.ts';
-import type { Series, Versions } from '../libs/members/support.ts';
+import type { Series, Versions } from '../libs/members/spec/version-support.ts';
 
-/** docs/versions.md. Pure. */
+/** docs/reference/versions.md. Pure. */
 export const versionsMarkdown = (): string =>
   [introduction, ...Object.values<Versions>(versions).map(sectionOf)].join('\n');
 

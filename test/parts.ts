@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { styleText } from 'node:util';
-import { compileCache } from '../services/cli/cache.ts';
+import { compileCache } from '../libs/service/cache.ts';
 
 /** Runs the parts of `npm test` and `npm run test:release`, and prints what each took. */
 
@@ -20,7 +20,7 @@ export interface Part {
 /** The command that runs these test files, so many at a time. */
 export const nodeTest = (concurrency: number, files: string[], timeoutMs = 300_000): string[] => [
   process.execPath,
-  '--import=./test/ends.ts',
+  '--import=./test/support/ends.ts',
   `--test-timeout=${timeoutMs}`,
   '--test',
   `--test-concurrency=${concurrency}`,

@@ -1,7 +1,7 @@
 import { engines } from '../libs/engines/index.ts';
-import { installForTests } from './install.ts';
 import { chooseParts, runParts } from './parts.ts';
 import { releaseParts } from './release-parts.ts';
+import { installForTests } from './support/install.ts';
 
 /** `npm run test:release -- [PART…]`. All parts together take hours. */
 

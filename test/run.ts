@@ -1,9 +1,9 @@
 import { globSync } from 'node:fs';
 import { example as app } from '../libs/engines/app/example.ts';
-import { servers as etcd } from '../libs/engines/etcd/servers.ts';
-import { installForTests } from './install.ts';
+import { servers as etcd } from '../libs/engines/etcd/sandbox-programs.ts';
 import { chooseParts, nodeTest, type Part, runParts } from './parts.ts';
 import { releaseParts, simulationTests, slowIntegrationTests } from './release-parts.ts';
+import { installForTests } from './support/install.ts';
 
 /** `npm test -- [PART…]`: every test that is quick and needs no Kubernetes. The cheapest failures come first. */
 

@@ -1,9 +1,9 @@
-import type { Engine } from '../../libs/engine/contract.ts';
-import { definitionsOf } from '../../libs/engine/definitions.ts';
+import { presetResource } from '../../libs/controllers/preset/resource.ts';
 import { type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
-import { backupResource } from '../../libs/members/backup/resource.ts';
-import { presetResource } from '../../libs/members/preset/resource.ts';
-import { restoreResource } from '../../libs/members/restore/resource.ts';
+import { backupResource } from '../../libs/members/backup/backup-resource.ts';
+import { restoreResource } from '../../libs/members/backup/restore-resource.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import { definitionsOf } from '../../libs/reconciler/definitions.ts';
 
 /** What each service may do to the objects of all engines, as templates of the chart. What else it may stands in its own template. */
 

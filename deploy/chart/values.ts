@@ -4,7 +4,7 @@ import { nats, redis } from './server-values.ts';
 
 /**
  * The values of the Helm chart: their types, defaults and descriptions. `values.yaml`, `values.schema.json` and
- * `docs/values.md` are written from here by "npm run generate".
+ * `docs/reference/chart-values.md` are written from here by "npm run generate".
  */
 
 const autoscaling = group('More workers while tasks wait for one; needs the size `replicated`.', {
@@ -54,26 +54,29 @@ export const values = z.strictObject({
     .describe(
       'Id of this Kubernetes cluster in events and records. Give each its own where several share NATS or Redis.',
     ),
-  kubes: group('The Kubernetes clusters that are looked after: this one, and more of them (docs/kubes.md).', {
-    enabled: z
-      .boolean()
-      .default(false)
-      .describe(
-        "Whether Secrets in the release's namespace register more; the services may then read the Secrets there.",
-      ),
-    requestsPerSecond: z
-      .number()
-      .positive()
-      .default(200)
-      .describe(
-        'How many requests a second each service in each pod sends to the API of one cluster in the long run.',
-      ),
-    burst: z
-      .int()
-      .min(1)
-      .default(400)
-      .describe('How many of these requests may come at once after it was quiet.'),
-  }),
+  kubes: group(
+    'The Kubernetes clusters that are looked after: this one, and more of them (docs/operations/multi-cluster.md).',
+    {
+      enabled: z
+        .boolean()
+        .default(false)
+        .describe(
+          "Whether Secrets in the release's namespace register more; the services may then read the Secrets there.",
+        ),
+      requestsPerSecond: z
+        .number()
+        .positive()
+        .default(200)
+        .describe(
+          'How many requests a second each service in each pod sends to the API of one cluster in the long run.',
+        ),
+      burst: z
+        .int()
+        .min(1)
+        .default(400)
+        .describe('How many of these requests may come at once after it was quiet.'),
+    },
+  ),
   namespaces: z
     .array(z.string().regex(/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/))
     .default([])
@@ -84,14 +87,14 @@ export const values = z.strictObject({
     .enum(['all', 'annotated'])
     .default('all')
     .describe(
-      'Which clusters are looked after if `namespaces` is empty: `all`, or only those that are `annotated` for it. Releases for single namespaces leave these alone. docs/install.md names the annotation.',
+      'Which clusters are looked after if `namespaces` is empty: `all`, or only those that are `annotated` for it. Releases for single namespaces leave these alone. docs/operations/install.md names the annotation.',
     ),
   channel: z
     .string()
     .regex(/^[a-z0-9][a-z0-9-]*$/)
     .default('main')
     .describe(
-      'Any other than `main` makes a second release, e.g. of the next version, for the clusters that name it in their label `quorate.io/channel` (docs/upgrade.md).',
+      'Any other than `main` makes a second release, e.g. of the next version, for the clusters that name it in their label `quorate.io/channel` (docs/operations/upgrade.md).',
     ),
   engines: z
     .array(
@@ -103,7 +106,7 @@ export const values = z.strictObject({
     )
     .default([])
     .describe(
-      'Engines of your own that the image has, as `[{package: …, group: …, plural: …}]`: the package, and the resource that the services get rights for (docs/outside-engines.md).',
+      'Engines of your own that the image has, as `[{package: …, group: …, plural: …}]`: the package, and the resource that the services get rights for (docs/development/outside-engines.md).',
     ),
   logLevel: z
     .enum(['debug', 'info', 'warn', 'error'])
@@ -122,7 +125,7 @@ export const values = z.strictObject({
     resources: resources({ cpu: '100m', memory: '160Mi' }, { cpu: '2', memory: '768Mi' }),
   }),
   standby: group(
-    'A second operator on another node, which takes over when the main pods fail (docs/high-availability.md). It has the resources of `operator`, `nats` and `redis`.',
+    'A second operator on another node, which takes over when the main pods fail (docs/operations/high-availability.md). It has the resources of `operator`, `nats` and `redis`.',
     {
       enabled: z
         .boolean()
@@ -157,15 +160,21 @@ export const values = z.strictObject({
     replicas: replicas.describe('Pods. They share the records between them, whatever their number.'),
     resources: resources({ cpu: '50m', memory: '160Mi' }, { cpu: '1', memory: '512Mi' }),
   }),
-  console: group('The console as a service, for all who have a token of Kubernetes (docs/console.md).', {
-    enabled: z.boolean().default(false).describe('Whether to run it. Only then it has any rights.'),
-    allowApply: z.boolean().default(false).describe('Whether users may apply edits, with their own rights.'),
-    fromNamespaces: z
-      .array(z.string())
-      .default([])
-      .describe('Whose pods may reach it, e.g. those of an ingress controller.'),
-    resources: resources({ cpu: '50m', memory: '192Mi' }, { cpu: '1', memory: '512Mi' }),
-  }),
+  console: group(
+    'The console as a service, for all who have a token of Kubernetes (docs/operations/console.md).',
+    {
+      enabled: z.boolean().default(false).describe('Whether to run it. Only then it has any rights.'),
+      allowApply: z
+        .boolean()
+        .default(false)
+        .describe('Whether users may apply edits, with their own rights.'),
+      fromNamespaces: z
+        .array(z.string())
+        .default([])
+        .describe('Whose pods may reach it, e.g. those of an ingress controller.'),
+      resources: resources({ cpu: '50m', memory: '192Mi' }, { cpu: '1', memory: '512Mi' }),
+    },
+  ),
   nats,
   redis,
   crds: group('The CustomResourceDefinitions of the database clusters.', {
@@ -189,7 +198,7 @@ export const values = z.strictObject({
       .default([443, 6443])
       .describe('Ports of the Kubernetes API, as its service names it and as it listens.'),
   }),
-  usage: group('What clusters ask for and use (docs/usage.md).', {
+  usage: group('What clusters ask for and use (docs/operations/usage.md).', {
     everyMinutes: z.int().min(0).max(60).default(15).describe('How often a sample is taken; 0: never.'),
   }),
   serviceMonitor: group('Metrics for the Prometheus operator.', {

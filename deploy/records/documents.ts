@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { decisionFormat, decisionSchema } from '../../libs/engine/decision.ts';
+import { decisionFormat, decisionSchema } from '../../libs/reconciler/decision.ts';
 
 /** What is written of the published formats of records: for programs, and for whoever looks a field up. Pure. */
 
@@ -29,7 +29,7 @@ const schemaOf = (schema: z.ZodType) =>
 
 const decision = schemaOf(decisionSchema);
 
-const source = 'Generated from libs/engine/decision.ts by "npm run generate".';
+const source = 'Generated from libs/reconciler/decision.ts by "npm run generate".';
 
 export const decisionJsonSchema = () =>
   `${JSON.stringify({ ...decision, $comment: source, title: `Decision record, format ${decisionFormat}` }, null, 2)}\n`;

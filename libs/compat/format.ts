@@ -1,6 +1,6 @@
 import { QuorateError } from '../errors/catalogue.ts';
 
-/** Every stored format has a version. Data without one is of version 1. docs/compatibility.md lists the formats. */
+/** Every stored format has a version. Data without one is of version 1. docs/reference/compatibility.md lists the formats. */
 
 /**
  * On a custom resource or an object that it owns: the version of all that Quorate stores for it, in annotations, in volumes and inside

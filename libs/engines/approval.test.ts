@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import type { Engine } from '../engine/contract.ts';
-import type { Decision } from '../engine/decision.ts';
-import { nextStatus } from '../engine/next-status.ts';
-import { runPass } from '../engine/pass.ts';
-import { replay } from '../engine/replay.ts';
-import { everything } from '../engine/scope.ts';
-import { redact } from '../engine/secrets.ts';
 import { resourceTypeOf } from '../kube/definition.ts';
 import { resourceTypes } from '../kube/object.ts';
-import { anyProgram } from '../members/simulate/any-program.ts';
-import { type SimulatedNode, simulatedNode } from '../members/simulate/node.ts';
-import { storyWith } from '../members/testing/story.ts';
+import { anyProgram } from '../members/simulator/any-program.ts';
+import { type SimulatedNode, simulatedNode } from '../members/simulator/node.ts';
+import { storyWith } from '../members/testing/scenario.ts';
+import type { Engine } from '../reconciler/contract.ts';
+import type { Decision } from '../reconciler/decision.ts';
+import { nextStatus } from '../reconciler/next-status.ts';
+import { runPass } from '../reconciler/reconcile.ts';
+import { replay } from '../reconciler/replay.ts';
+import { everything } from '../reconciler/scope.ts';
+import { redact } from '../reconciler/secrets.ts';
 import { engine as app } from './app/index.ts';
 import { etcdBy } from './etcd/index.ts';
-import { etcdLikeness } from './etcd/simulate/likeness.ts';
+import { etcdLikeness } from './etcd/simulator/simulator.ts';
 import { zookeeperBy } from './zookeeper/index.ts';
-import { zookeeperLikeness } from './zookeeper/likeness.ts';
+import { zookeeperLikeness } from './zookeeper/simulator/simulator.ts';
 
 const env = [{ name: 'TOKEN', value: 'planted-secret' }];
 

@@ -1,10 +1,10 @@
-import type { Engine } from '../engine/contract.ts';
-import { backupEngine } from '../members/backup/engine.ts';
-import { presetEngine, withPresets } from '../members/preset/engine.ts';
-import { restoreEngine } from '../members/restore/engine.ts';
-import { upgradeEngine } from '../members/upgrade/engine.ts';
-import { etcdRequests } from './etcd/requests/index.ts';
-import { mysqlRequests } from './mysql/requests/index.ts';
+import { backupEngine } from '../controllers/backup/engine.ts';
+import { presetEngine, withPresets } from '../controllers/preset/engine.ts';
+import { restoreEngine } from '../controllers/restore/engine.ts';
+import { upgradeEngine } from '../controllers/upgrade/engine.ts';
+import type { Engine } from '../reconciler/contract.ts';
+import { etcdRequests } from './etcd/compat/index.ts';
+import { mysqlRequests } from './mysql/compat/index.ts';
 import { engineNames } from './names.ts';
 import { checkDistinct, outsideEngines } from './outside.ts';
 

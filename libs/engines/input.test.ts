@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypes } from '../kube/object.ts';
-import { dataOf } from '../members/password.ts';
+import { dataOf } from '../members/auth/password.ts';
 import { engineOf } from './index.ts';
 import { engineNames } from './names.ts';
 import { simulated } from './testing/simulated.ts';

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nextStatus } from '../engine/next-status.ts';
-import { runPass } from '../engine/pass.ts';
-import { replay } from '../engine/replay.ts';
-import { everything } from '../engine/scope.ts';
+import { withPresets } from '../controllers/preset/engine.ts';
 import { resourceTypes } from '../kube/object.ts';
-import { withPresets } from '../members/preset/engine.ts';
+import { nextStatus } from '../reconciler/next-status.ts';
+import { runPass } from '../reconciler/reconcile.ts';
+import { replay } from '../reconciler/replay.ts';
+import { everything } from '../reconciler/scope.ts';
 import { allSimulated, type Simulated, simulated } from './testing/simulated.ts';
 
 /** G7 and G9 together: an edit that is refused does not stop healing. */

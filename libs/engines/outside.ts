@@ -2,8 +2,8 @@ import { registerHooks } from 'node:module';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { z } from 'zod';
-import type { Engine } from '../engine/contract.ts';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
+import type { Engine } from '../reconciler/contract.ts';
 
 const callable = z.custom((value) => typeof value === 'function', 'must be a function');
 const word = z.string().regex(/^[a-z][a-z0-9]*$/);

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { runPass } from '../engine/pass.ts';
-import { everything } from '../engine/scope.ts';
-import { standingOf } from '../engine/standing.ts';
 import { resourceTypeOf } from '../kube/definition.ts';
 import { controllerOf, resourceTypes } from '../kube/object.ts';
-import { seenAnnotation } from '../members/objects/claim.ts';
-import { dataOf, entriesOf } from '../members/password.ts';
+import { dataOf, entriesOf } from '../members/auth/password.ts';
+import { seenAnnotation } from '../members/objects/pvc.ts';
+import { standingOf } from '../reconciler/blocked-status.ts';
+import { runPass } from '../reconciler/reconcile.ts';
+import { everything } from '../reconciler/scope.ts';
 import { allSimulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
 
 /** G11: Quorate touches only what is its own, and knows that again after a restore of the namespace. */

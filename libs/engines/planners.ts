@@ -1,13 +1,13 @@
-import type { Planner } from '../engine/decide.ts';
-import { planner as backup } from '../members/backup/planner.ts';
-import { afterPreset, planner as preset } from '../members/preset/plan.ts';
-import { planner as restore } from '../members/restore/planner.ts';
-import { planner as upgrade } from '../members/upgrade/plan.ts';
-import { planner as etcdBackup } from './etcd/requests/backup.ts';
-import { planner as etcdRestore } from './etcd/requests/restore.ts';
-import { planner as mysqlBackup } from './mysql/requests/backup.ts';
-import { planner as mysqlRestore } from './mysql/requests/restore.ts';
-import { planner as mysqlSchedule } from './mysql/requests/schedule.ts';
+import { planner as backup } from '../controllers/backup/planner.ts';
+import { afterPreset, planner as preset } from '../controllers/preset/plan.ts';
+import { planner as restore } from '../controllers/restore/planner.ts';
+import { planner as upgrade } from '../controllers/upgrade/plan.ts';
+import type { Planner } from '../reconciler/decide.ts';
+import { planner as etcdBackup } from './etcd/compat/backup.ts';
+import { planner as etcdRestore } from './etcd/compat/restore.ts';
+import { planner as mysqlBackup } from './mysql/compat/backup.ts';
+import { planner as mysqlRestore } from './mysql/compat/restore.ts';
+import { planner as mysqlSchedule } from './mysql/compat/schedule.ts';
 import { engineNames } from './names.ts';
 
 /** Of every engine that part that only thinks: nothing that can be reached from here touches the world. */

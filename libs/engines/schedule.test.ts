@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import { parse } from 'yaml';
 import { resourceTypeOf } from '../kube/definition.ts';
 import type { KubeObject } from '../kube/object.ts';
-import { anyProgram } from '../members/simulate/any-program.ts';
-import { simulatedNode } from '../members/simulate/node.ts';
+import { anyProgram } from '../members/simulator/any-program.ts';
+import { simulatedNode } from '../members/simulator/node.ts';
 import { engines } from './index.ts';
 
 const backup = { schedule: '0 3 * * *', to: { claim: { name: 'backups' } } };

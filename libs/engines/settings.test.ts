@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { resourceTypes } from '../kube/object.ts';
-import { configText as kafkaText } from './kafka/settings.ts';
+import { configText as kafkaText } from './kafka/config.ts';
+import { configText as postgresText } from './postgres/config.ts';
 import { postgresSpec } from './postgres/resource.ts';
-import { configText as postgresText } from './postgres/settings.ts';
-import { configText as redisText, settingsOf } from './redis/settings.ts';
+import { configText as redisText, settingsOf } from './redis/config.ts';
 import { type Simulated, simulated } from './testing/simulated.ts';
-import { configText as zookeeperText } from './zookeeper/settings.ts';
+import { configText as zookeeperText } from './zookeeper/config.ts';
 
 /** G7 for `spec.config`. */
 

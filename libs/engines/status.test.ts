@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import type { Plan } from '../engine/contract.ts';
-import { decisionSchema } from '../engine/decision.ts';
-import { runPass } from '../engine/pass.ts';
-import { everything } from '../engine/scope.ts';
-import { standingOf } from '../engine/standing.ts';
 import { type KubeObject, resourceTypes } from '../kube/object.ts';
-import { copying as etcdCopying } from './etcd/copying.ts';
+import { standingOf } from '../reconciler/blocked-status.ts';
+import type { Plan } from '../reconciler/contract.ts';
+import { decisionSchema } from '../reconciler/decision.ts';
+import { runPass } from '../reconciler/reconcile.ts';
+import { everything } from '../reconciler/scope.ts';
+import { copying as etcdCopying } from './etcd/backup/index.ts';
 import { mysqlError } from './mysql/errors.ts';
 import { allSimulated, type SimulatedCluster, simulated } from './testing/simulated.ts';
 

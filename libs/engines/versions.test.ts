@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { recipes } from '../../test/images/recipes.ts';
-import { type Versions, versionSupported } from '../members/support.ts';
+import { type Versions, versionSupported } from '../members/spec/version-support.ts';
 import { etcdSpec } from './etcd/resource.ts';
 import { redisSpec } from './redis/resource.ts';
 import { redisRules } from './redis/rules.ts';

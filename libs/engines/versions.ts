@@ -1,8 +1,8 @@
-import type { Versions } from '../members/support.ts';
+import type { Versions } from '../members/spec/version-support.ts';
 
 /**
  * The releases of every database. The defaults of the CRDs, the planners' upgrade rules, the condition `VersionSupported` and
- * docs/versions.md follow from this file. Ends of life are those that endoflife.date listed in August 2026.
+ * docs/reference/versions.md follow from this file. Ends of life are those that endoflife.date listed in August 2026.
  */
 export const versions = {
   etcd: {

@@ -73,7 +73,11 @@ export const catalogue = {
   ),
   CONSOLE_UNKNOWN_USER: entry(false, 'the console does not know who asks', 'Sign in with a token.'),
   CONSOLE_UNREACHABLE: entry(true, 'the console does not answer', 'The page goes on trying.'),
-  CONSOLE_REFUSED: entry(false, 'the console does not allow this', 'docs/console.md says who may do what.'),
+  CONSOLE_REFUSED: entry(
+    false,
+    'the console does not allow this',
+    'docs/operations/console.md says who may do what.',
+  ),
   PLAN_OUTDATED: entry(
     false,
     'something else would be done now than was shown, so the edit was not applied',
@@ -131,7 +135,7 @@ export const catalogue = {
   KUBE_REGISTRATION: entry(
     false,
     'a Secret that registers a Kubernetes cluster cannot be used',
-    'Correct the Secret as docs/kubes.md says; it is read again as soon as it changes.',
+    'Correct the Secret as docs/operations/multi-cluster.md says; it is read again as soon as it changes.',
   ),
   NAME_TAKEN: entry(
     false,

@@ -149,11 +149,11 @@ export const labels = {
   cluster: 'quorate.io/cluster',
   /** The member's number, on pods and claims. */
   member: 'quorate.io/member',
-  /** On the pods and claims of members that are in groups, see libs/members/groups.ts. An annotation of this name says the same. */
+  /** On the pods and claims of members that are in groups, see libs/members/spec/groups.ts. An annotation of this name says the same. */
   group: 'quorate.io/group',
   /** On pods, where a database has a service of its own for a role: what the member is, e.g. `primary`. */
   role: 'quorate.io/role',
-  /** On claims that no member needs any more: until when they stay, see libs/members/keep-until.ts. */
+  /** On claims that no member needs any more: until when they stay, see libs/members/storage/keep-until.ts. */
   keepUntil: 'quorate.io/keep-until',
 } as const;
 

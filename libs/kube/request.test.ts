@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { type AddressInfo, createServer as createTcpServer, type Server, type Socket } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { Agent } from 'undici';
-import { until } from '../../test/wait.ts';
+import { until } from '../../test/support/wait.ts';
 import { isError, messageOf } from '../errors/catalogue.ts';
 import { openRequests, type Requests } from './request.ts';
 

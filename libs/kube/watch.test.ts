@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createTestLog } from '../../test/log.ts';
+import { createTestLog } from '../../test/support/log.ts';
 import { QuorateError } from '../errors/catalogue.ts';
 import { createOutage } from '../service/outage.ts';
 import type { WatchableKube } from './client.ts';

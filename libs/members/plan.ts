@@ -1,24 +1,24 @@
-import type { Blocked, ClusterStatus, Plan } from '../engine/contract.ts';
-import { inNamespace } from './advice.ts';
-import { continuouslyKept, logSteps } from './backup/continuous.ts';
+import type { Blocked, ClusterStatus, Plan } from '../reconciler/contract.ts';
+import { bindingSecretName } from './auth/binding.ts';
+import { continuouslyKept, logSteps } from './backup/archiving.ts';
 import { backedUp, nextBackupMs, withBackup } from './backup/schedule.ts';
-import { bindingSecretName } from './binding.ts';
-import { type Cause, degraded } from './causes.ts';
 import type { Facts } from './facts/facts.ts';
-import { endAside } from './keep-until.ts';
 import { type Replacing, replacementsIn } from './nodes/replace.ts';
 import { drainable, enoughServe, placementOf, type Survives, survivalConditions } from './nodes/survival.ts';
-import { isOpen } from './notes.ts';
-import { mendClaims, returned, withNotes } from './outliving.ts';
+import { tellZones } from './nodes/zone.ts';
 import type { Rules } from './rules.ts';
-import { sizeRefused } from './situations/birth.ts';
-import { goneDecision } from './situations/death.ts';
-import { statusOf } from './status.ts';
-import { versionSupported } from './support.ts';
-import { unissuedCause } from './tls.ts';
-import { notApplied, noteWorking, tryConfig, withTrial } from './working-config.ts';
+import { sizeRefused } from './situations/bootstrap.ts';
+import { notApplied, noteWorking, tryConfig, withTrial } from './situations/config-rollback.ts';
+import { goneDecision } from './situations/deletion.ts';
+import { versionSupported } from './spec/version-support.ts';
+import { isOpen } from './state.ts';
+import { inNamespace } from './status/advice.ts';
+import { type Cause, degraded } from './status/degraded.ts';
+import { statusOf } from './status/status.ts';
+import { endAside } from './storage/keep-until.ts';
+import { mendClaims, returned, withNotes } from './storage/pvc-retention.ts';
+import { unissuedCause } from './tls/certificates.ts';
 import { type Decided, type Situation, type World, worldOf } from './world.ts';
-import { tellZones } from './zone.ts';
 
 /** How a database is operated, beside its rules. */
 export interface Operation<Spec, Said, Where extends World<Spec, Said> = World<Spec, Said>>

@@ -1,7 +1,7 @@
-import type { Engine, Plan } from '../engine/contract.ts';
+import type { Engine, Plan } from '../reconciler/contract.ts';
 import type { Facts } from './facts/facts.ts';
+import { marginOf } from './facts/serving.ts';
 import type { Rules } from './rules.ts';
-import { marginOf } from './serving.ts';
 
 /** All of an engine that only thinks: what decides, tells and foresees, and can touch nothing. */
 export type MembersPlanner<Spec, Said> = Omit<Engine<Spec, Facts<Said>>, 'owned' | 'observe' | 'steps'>;

@@ -1,13 +1,13 @@
 import type { z } from 'zod';
-import type { ResourceDefinition, Tie } from '../engine/contract.ts';
-import type { Database, User } from './access.ts';
+import type { ResourceDefinition, Tie } from '../reconciler/contract.ts';
+import type { Database, User } from './auth/users.ts';
 import type { ClusterBackup } from './backup/spec.ts';
-import type { ExternalAccess } from './external-access.ts';
 import type { Cluster, ClusterName } from './names.ts';
 import type { ClaimSpec } from './objects/made-with.ts';
-import type { PodSpec } from './pod-spec.ts';
-import type { Versions } from './support.ts';
-import type { MemberTls } from './tls.ts';
+import type { ExternalAccess } from './spec/external-access.ts';
+import type { PodSpec } from './spec/pod.ts';
+import type { Versions } from './spec/version-support.ts';
+import type { MemberTls } from './tls/certificates.ts';
 
 /**
  * What has to be known of a database to make the Kubernetes objects of its members, and to read them again. All that is

@@ -1,4 +1,5 @@
-import type { Answer, Blocked, Step } from '../engine/contract.ts';
+import type { Answer, Blocked, Step } from '../reconciler/contract.ts';
+import { passwordLine } from './auth/password.ts';
 import {
   type BudgetShape,
   type ClaimFact,
@@ -11,9 +12,8 @@ import {
   type ShapedFact,
 } from './facts/facts.ts';
 import { type Cluster, memberName, memberNumber } from './names.ts';
-import type { Notes } from './notes.ts';
-import { passwordLine } from './password.ts';
 import type { Rules, Template } from './rules.ts';
+import type { Notes } from './state.ts';
 
 /** Everything a situation may look at: the facts of a cluster that exists and whose objects could be read. */
 // biome-ignore lint/suspicious/noExplicitAny: see `Rules`

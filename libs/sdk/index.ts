@@ -1,7 +1,8 @@
-/** `import … from 'quorate'`: reads and replays what Quorate records. Engines import `quorate/libs/…`, see docs/outside-engines.md. */
-export type { Engine, Plan, Step } from '../engine/contract.ts';
-export { type Decision, readDecision } from '../engine/decision.ts';
-export { decodeRecording, type Recording } from '../engine/recording.ts';
-export { type Replayed, replay } from '../engine/replay.ts';
+/** `import … from 'quorate'`: reads and replays what Quorate records. Engines import `quorate/libs/…`, see docs/development/outside-engines.md. */
+
 export { plannerOf } from '../engines/planners.ts';
+export type { Engine, Plan, Step } from '../reconciler/contract.ts';
+export { type Decision, readDecision } from '../reconciler/decision.ts';
+export { decodeRecording, type Recording } from '../reconciler/recording.ts';
+export { type Replayed, replay } from '../reconciler/replay.ts';
 export { version } from '../service/version.ts';

@@ -83,7 +83,7 @@ export const settings = z.object({
     .string()
     .optional()
     .describe(
-      'The namespace whose Secrets with the label `quorate.io/kube` register more Kubernetes clusters (docs/kubes.md); without it there are no others.',
+      'The namespace whose Secrets with the label `quorate.io/kube` register more Kubernetes clusters (docs/operations/multi-cluster.md); without it there are no others.',
     ),
   QUORATE_KUBE_REQUESTS_PER_SECOND: z.coerce
     .number()
@@ -110,7 +110,7 @@ export const settings = z.object({
     .string()
     .optional()
     .describe(
-      'Packages or files with more engines, separated by commas (docs/outside-engines.md). The same for all services and the command line.',
+      'Packages or files with more engines, separated by commas (docs/development/outside-engines.md). The same for all services and the command line.',
     ),
   QUORATE_INSTANCE: z
     .string()

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { until } from '../../test/wait.ts';
+import { until } from '../../test/support/wait.ts';
 import { createMetrics } from './metrics.ts';
 
 test('a blocked event loop shows in a later scrape', async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createTestLog } from '../../test/log.ts';
+import { createTestLog } from '../../test/support/log.ts';
 import { tellFirst } from './log.ts';
 
 test('of what happens to many at once, the first in a while is told', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createTestLog } from '../../test/log.ts';
+import { createTestLog } from '../../test/support/log.ts';
 import { createOutage, shareOutage } from './outage.ts';
 
 test('what several notice is one outage, from the first to begin until the last to end', () => {

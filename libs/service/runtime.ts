@@ -1,6 +1,6 @@
 /**
  * How Node is started for a service. The chart and the image say the same, and a test keeps it so.
- * docs/performance.md tells what each of these saves.
+ * docs/development/benchmarks.md tells what each of these saves.
  */
 
 /** Node's options for the service of that name. */

@@ -1,6 +1,6 @@
-import type { Copy } from '../../libs/engine/copying.ts';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import type { TakeJob } from '../../libs/members/backup/job.ts';
+import type { Copy } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 
 /** Files that stand beside each other in the store, each a backup of its own: revision and time follow their common name. */

@@ -1,7 +1,7 @@
 import { messageOf } from '../../libs/errors/catalogue.ts';
+import { pieceName, piecesBefore, piecesIn } from '../../libs/members/backup/archive-segments.ts';
 import type { TakeJob } from '../../libs/members/backup/job.ts';
 import { clusterFolder } from '../../libs/members/backup/job.ts';
-import { pieceName, piecesBefore, piecesIn } from '../../libs/members/backup/log.ts';
 import { type Manifest, manifestName } from '../../libs/members/backup/manifest.ts';
 import { timeInName } from '../../libs/members/backup/time-name.ts';
 import type { Store } from '../../libs/store/store.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
-import type { Copying, KeptPart } from '../../libs/engine/copying.ts';
+import type { Copying, KeptPart } from '../../libs/reconciler/backup.ts';
 import { folderStore } from '../../libs/store/folder.ts';
 import { fill } from './fill.ts';
 import { take } from './take.ts';

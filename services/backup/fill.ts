@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
-import type { Access, Copying, KeptPart, WholeCheck } from '../../libs/engine/copying.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import type { FillJob, FillProgress } from '../../libs/members/backup/job.ts';
+import type { Access, Copying, KeptPart, WholeCheck } from '../../libs/reconciler/backup.ts';
 import { objectOf, partsOf, type Reading, readPart } from './read.ts';
 
 /** Brings a backup into a new cluster whose members serve. A damaged one is refused before any of it gets there. */

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Access, LogBlock, WrittenLog } from '../../libs/engine/copying.ts';
 import { isError, messageOf } from '../../libs/errors/catalogue.ts';
+import { type LogPiece, logFolder, pieceName, piecesIn } from '../../libs/members/backup/archive-segments.ts';
 import { clusterFolder, type LogJob, type LogProgress } from '../../libs/members/backup/job.ts';
-import { type LogPiece, logFolder, pieceName, piecesIn } from '../../libs/members/backup/log.ts';
 import { timeInName, timeName } from '../../libs/members/backup/time-name.ts';
+import type { Access, LogBlock, WrittenLog } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 import type { Cipher } from './read.ts';
 

@@ -1,8 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { z } from 'zod';
-import type { Access } from '../../libs/engine/copying.ts';
-import { copyingOf } from '../../libs/engines/copying.ts';
+import { copyingOf } from '../../libs/engines/backups.ts';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import {
   type BackupSource,
@@ -25,7 +24,8 @@ import {
   type verified,
   verifyJob,
 } from '../../libs/members/backup/job.ts';
-import type { CertificateFiles } from '../../libs/members/tls.ts';
+import type { CertificateFiles } from '../../libs/members/tls/certificates.ts';
+import type { Access } from '../../libs/reconciler/backup.ts';
 import { runProcess } from '../../libs/service/process.ts';
 import { version } from '../../libs/service/version.ts';
 import { openStore } from '../../libs/store/open.ts';

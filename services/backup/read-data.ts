@@ -1,6 +1,6 @@
 import { pipeline } from 'node:stream/promises';
-import type { Access, Copying, Counts } from '../../libs/engine/copying.ts';
 import type { ReadJob } from '../../libs/members/backup/job.ts';
+import type { Access, Copying, Counts } from '../../libs/reconciler/backup.ts';
 import { nowhere } from './read.ts';
 
 /** Reads all that a cluster has, as a backup of it would, and keeps nothing. Tells how much there is, as far as its engine counts. */

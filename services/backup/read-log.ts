@@ -2,12 +2,18 @@ import { createWriteStream, existsSync } from 'node:fs';
 import { mkdir, open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { WrittenLog } from '../../libs/engine/copying.ts';
 import { isError, QuorateError } from '../../libs/errors/catalogue.ts';
+import {
+  type LogPiece,
+  logFolder,
+  pieceName,
+  piecesIn,
+  piecesUntil,
+} from '../../libs/members/backup/archive-segments.ts';
 import type { FetchJob, VerifyJob } from '../../libs/members/backup/job.ts';
-import { type LogPiece, logFolder, pieceName, piecesIn, piecesUntil } from '../../libs/members/backup/log.ts';
 import type { Manifest } from '../../libs/members/backup/manifest.ts';
 import { sizeText } from '../../libs/members/backup/size.ts';
+import type { WrittenLog } from '../../libs/reconciler/backup.ts';
 import { fetchedFolder } from './fetch.ts';
 import { checkPart, type Reading, readManifest, readPart } from './read.ts';
 

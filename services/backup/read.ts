@@ -4,10 +4,10 @@ import { Writable as Sink } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { refuseNewer } from '../../libs/compat/format.ts';
-import type { Copying, WholeCheck } from '../../libs/engine/copying.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import type { BackupSource, VerifyJob } from '../../libs/members/backup/job.ts';
 import { type Manifest, manifest, manifestName } from '../../libs/members/backup/manifest.ts';
+import type { Copying, WholeCheck } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 
 /** How backups are hidden from whoever has the store. */

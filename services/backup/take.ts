@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { PassThrough, type Readable, Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { Access, Copy, Copying, CopyPart, Counts } from '../../libs/engine/copying.ts';
 import { isError, messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { TakeJob, Taken } from '../../libs/members/backup/job.ts';
 import { type Manifest, manifestName } from '../../libs/members/backup/manifest.ts';
+import type { Access, Copy, Copying, CopyPart, Counts } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 import { abortAbandoned } from './abandoned.ts';
 import { datedName, deleteOldFiles } from './dated.ts';

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { enableCompileCache } from 'node:module';
-import { compileCache } from './cache.ts';
+import { compileCache } from '../../libs/service/cache.ts';
 
 /** The `quorate` command line. All else is imported after the cache is on, so that it is compiled only once. */
 enableCompileCache(compileCache());

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Decision, StepRecord } from '../../libs/engine/decision.ts';
-import type { WrittenCondition, WrittenStatus } from '../../libs/engine/next-status.ts';
+import type { Decision, StepRecord } from '../../libs/reconciler/decision.ts';
+import type { WrittenCondition, WrittenStatus } from '../../libs/reconciler/next-status.ts';
 import { eventsOf } from './events.ts';
 
 const resource = {

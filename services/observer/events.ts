@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import type { Decision } from '../../libs/engine/decision.ts';
-import type { WrittenCondition, WrittenStatus } from '../../libs/engine/next-status.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import type { WrittenCondition, WrittenStatus } from '../../libs/reconciler/next-status.ts';
 
 /** The most characters of an event's message that the Kubernetes API takes. */
 const longestMessage = 1024;

@@ -1,11 +1,11 @@
-import type { Engine } from '../../libs/engine/contract.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
-import { nextStatus, shareOf, statusPatch, type WrittenStatus } from '../../libs/engine/next-status.ts';
 import { describeError, isError } from '../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { parseKey } from '../../libs/kube/key.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import { nextStatus, shareOf, statusPatch, type WrittenStatus } from '../../libs/reconciler/next-status.ts';
 import { eventsOf } from './events.ts';
 
 /** The most times a status is written again because the resource changed in between. */

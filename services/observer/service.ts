@@ -1,11 +1,11 @@
 import { connectBus } from '../../libs/bus/bus.ts';
 import { retentionOf } from '../../libs/bus/retention.ts';
-import { attributesOf } from '../../libs/engine/attributes.ts';
-import type { Engine } from '../../libs/engine/contract.ts';
-import { type Decision, readDecision } from '../../libs/engine/decision.ts';
 import { isError } from '../../libs/errors/catalogue.ts';
 import { serveKubes } from '../../libs/kube/registered/serve.ts';
 import { kubesOf } from '../../libs/kube/registered/settings.ts';
+import { attributesOf } from '../../libs/reconciler/attributes.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
 import { natsAccess } from '../../libs/service/access.ts';
 import { tellKubes } from '../../libs/service/metrics.ts';
 import type { Service } from '../../libs/service/run.ts';

@@ -1,4 +1,4 @@
-import type { Engine } from '../../libs/engine/contract.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
 import { digestKeyOf } from '../../libs/service/digest-key.ts';
 import type { Check } from '../../libs/service/health.ts';
 import type { Service } from '../../libs/service/run.ts';

@@ -1,7 +1,7 @@
 import { Gauge, type Registry } from 'prom-client';
 import { parseEventSubject } from '../../libs/bus/subjects.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { lastAnnotations, type Outcome, parseOutcome } from '../../libs/members/backup/last.ts';
+import { lastAnnotations, type Outcome, parseOutcome } from '../../libs/members/backup/last-outcome.ts';
 
 interface Outcomes {
   labels: { kube: string; cluster_namespace: string; engine: string; cluster: string };

@@ -1,8 +1,8 @@
 import type { EventEnvelope } from '../../libs/bus/envelope.ts';
 import { eventSubject } from '../../libs/bus/subjects.ts';
-import type { Related } from '../../libs/engine/contract.ts';
 import { isError, messageOf } from '../../libs/errors/catalogue.ts';
 import { controllerOf, type KubeObject, labels, type ResourceType } from '../../libs/kube/object.ts';
+import type { Related } from '../../libs/reconciler/contract.ts';
 import { redact } from './redact.ts';
 
 export type ChangeType = 'added' | 'modified' | 'deleted';

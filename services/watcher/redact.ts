@@ -1,7 +1,7 @@
-import { isTooDeep } from '../../libs/engine/fit.ts';
-import { withCleanLastWords } from '../../libs/engine/quoted-secrets.ts';
-import { redact as redactSecrets } from '../../libs/engine/secrets.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
+import { withCleanLastWords } from '../../libs/reconciler/quoted-secrets.ts';
+import { redact as redactSecrets } from '../../libs/reconciler/secrets.ts';
+import { isTooDeep } from '../../libs/reconciler/spec-limits.ts';
 
 /**
  * The object as it may leave Kubernetes: without its secrets and `managedFields`. One that is nested too deep to be

@@ -1,6 +1,4 @@
 import type { Bus } from '../../libs/bus/bus.ts';
-import type { Related } from '../../libs/engine/contract.ts';
-import { definitionsOf } from '../../libs/engine/definitions.ts';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { WatchableKube } from '../../libs/kube/client.ts';
 import { crdOf } from '../../libs/kube/crd.ts';
@@ -8,6 +6,8 @@ import { type ResourceDefinition, resourceTypeOf } from '../../libs/kube/definit
 import { installCrds } from '../../libs/kube/install.ts';
 import { type KubeObject, type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import { pathOf } from '../../libs/kube/path.ts';
+import type { Related } from '../../libs/reconciler/contract.ts';
+import { definitionsOf } from '../../libs/reconciler/definitions.ts';
 import { backoffMs, nextTickMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 import { createOutage, shareOutage } from '../../libs/service/outage.ts';

@@ -1,8 +1,8 @@
 import type { Bus } from '../../libs/bus/bus.ts';
 import type { EventEnvelope } from '../../libs/bus/envelope.ts';
-import type { Engine } from '../../libs/engine/contract.ts';
 import { formatKey } from '../../libs/kube/key.ts';
 import type { Tasks } from '../../libs/queue/tasks.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
 import type { Log } from '../../libs/service/log.ts';
 import { type Tracing, traced } from '../../libs/service/tracing.ts';
 

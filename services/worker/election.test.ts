@@ -3,8 +3,8 @@ import { type TestContext, test } from 'node:test';
 import { leaseAt } from '../../libs/kube/lease.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
-import { createTestLog } from '../../test/log.ts';
-import { until } from '../../test/wait.ts';
+import { createTestLog } from '../../test/support/log.ts';
+import { until } from '../../test/support/wait.ts';
 import { campaign, type Term } from './election.ts';
 
 const durationMs = 400;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, describe, test } from 'node:test';
-import { calm, engine, pass, says } from '../../libs/engine/testing/looked-at.ts';
 import type { Ending } from '../../libs/queue/run.ts';
+import { calm, engine, pass, says } from '../../libs/reconciler/testing/polled.ts';
 import { createLooks } from './look.ts';
 
 const periodMs = 3_600_000;

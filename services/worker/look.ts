@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import type { Engine } from '../../libs/engine/contract.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
-import { changedSince, type Sight, sightOf } from '../../libs/engine/look.ts';
 import type { Looked } from '../../libs/queue/looks.ts';
 import type { Ending } from '../../libs/queue/run.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import { changedSince, type Sight, sightOf } from '../../libs/reconciler/poll.ts';
 import { version } from '../../libs/service/version.ts';
 
 /** What a pass leaves for the looks at a cluster at rest. */

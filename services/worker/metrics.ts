@@ -1,8 +1,8 @@
 import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
 import type { Bus } from '../../libs/bus/bus.ts';
 import type { EventEnvelope } from '../../libs/bus/envelope.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
 import type { Tasks } from '../../libs/queue/tasks.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
 import { countDeadLetters, countRedeliveries, secondsSince } from '../../libs/service/metrics.ts';
 
 /** What counts the things that happen in a worker for one kube. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Decision, readDecision } from '../../libs/engine/decision.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
-import { createTestLog } from '../../test/log.ts';
-import { until } from '../../test/wait.ts';
+import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
+import { createTestLog } from '../../test/support/log.ts';
+import { until } from '../../test/support/wait.ts';
 import { type Outbox, openOutbox } from './outbox.ts';
 
 const key = { engine: 'etcd', namespace: 'default', name: 'a' };

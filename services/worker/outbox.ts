@@ -1,7 +1,7 @@
 import type { Bus } from '../../libs/bus/bus.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
 import { isError, messageOf } from '../../libs/errors/catalogue.ts';
 import type { ClusterKey } from '../../libs/kube/key.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
 import { backoffMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 import { createRecorder } from './recorder.ts';

@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
-import type { Engine } from '../../libs/engine/contract.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
-import { runPass } from '../../libs/engine/pass.ts';
-import type { Scope } from '../../libs/engine/scope.ts';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import { type ClusterKey, parseKey } from '../../libs/kube/key.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import type { LookHandler } from '../../libs/queue/looks.ts';
 import type { TaskHandler } from '../../libs/queue/run.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import { runPass } from '../../libs/reconciler/reconcile.ts';
+import type { Scope } from '../../libs/reconciler/scope.ts';
 import type { Log } from '../../libs/service/log.ts';
 import type { Tracing } from '../../libs/service/tracing.ts';
 import type { Looks } from './look.ts';

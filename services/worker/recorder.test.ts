@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Decision, readDecision } from '../../libs/engine/decision.ts';
+import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
 import { createRecorder } from './recorder.ts';
 
 let passes = 0;

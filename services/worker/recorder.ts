@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type Decision, failsLastingly, type StepRecord } from '../../libs/engine/decision.ts';
+import { type Decision, failsLastingly, type StepRecord } from '../../libs/reconciler/decision.ts';
 
 /** A record at least this often, so that a history tells that a cluster at rest is looked after. */
 const longestMs = 3_600_000;

@@ -6,7 +6,7 @@ import { type ResourceDefinition, resourceTypeOf } from '../../libs/kube/definit
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { apiVersionOf, labels, resourceTypes } from '../../libs/kube/object.ts';
 import type { Tasks } from '../../libs/queue/tasks.ts';
-import { createTestLog } from '../../test/log.ts';
+import { createTestLog } from '../../test/support/log.ts';
 import { resync } from './resync.ts';
 
 test('when Redis has lost what was due, deleted clusters are woken as well whose claims are kept for a while', async () => {

@@ -1,4 +1,3 @@
-import type { Engine } from '../../libs/engine/contract.ts';
 import { messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { WatchableKube } from '../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
@@ -8,6 +7,7 @@ import { type KubeObject, labels, type ResourceType, resourceTypes } from '../..
 import type { Labels } from '../../libs/kube/path.ts';
 import type { Tasks } from '../../libs/queue/tasks.ts';
 import type { Turn } from '../../libs/queue/turn.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
 import { nextTickMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 

@@ -1,12 +1,12 @@
 import { connectBus } from '../../libs/bus/bus.ts';
 import { retentionOf } from '../../libs/bus/retention.ts';
-import { mainChannel } from '../../libs/engine/channel.ts';
-import type { Engine } from '../../libs/engine/contract.ts';
 import type { WatchableKube } from '../../libs/kube/client.ts';
 import { serveKubes } from '../../libs/kube/registered/serve.ts';
 import { kubesOf } from '../../libs/kube/registered/settings.ts';
 import { connectTasks } from '../../libs/queue/tasks.ts';
 import { startWorker } from '../../libs/queue/worker.ts';
+import { mainChannel } from '../../libs/reconciler/channel.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
 import { natsAccess, redisAccess } from '../../libs/service/access.ts';
 import { digestKeyOf } from '../../libs/service/digest-key.ts';
 import type { Log } from '../../libs/service/log.ts';

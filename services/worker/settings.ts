@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { retentionSettings } from '../../libs/bus/retention.ts';
-import { channelLabel, mainChannel } from '../../libs/engine/channel.ts';
 import { clusterWideAnnotations } from '../../libs/engines/index.ts';
+import { channelLabel, mainChannel } from '../../libs/reconciler/channel.ts';
 import { redisSettings, settings } from '../../libs/service/config.ts';
 import { digestSettings } from '../../libs/service/digest-key.ts';
 
@@ -14,7 +14,7 @@ export const workerSettings = settings.extend({
     .regex(/^[a-z0-9][a-z0-9-]*$/, 'use lower-case letters, digits and dashes')
     .default(mainChannel)
     .describe(
-      `Any other than \`${mainChannel}\` looks only after resources that name it in their label \`${channelLabel}\`, beside the main one (docs/upgrade.md).`,
+      `Any other than \`${mainChannel}\` looks only after resources that name it in their label \`${channelLabel}\`, beside the main one (docs/operations/upgrade.md).`,
     ),
   QUORATE_CLUSTER_WIDE: z
     .enum(['all', 'annotated'])
@@ -40,7 +40,7 @@ export const workerSettings = settings.extend({
     .regex(/^[a-z0-9-]+\/[a-z0-9.-]+$/, 'use <namespace>/<name>')
     .optional()
     .describe(
-      'The Lease that this process must hold to reconcile, as `<namespace>/<name>` (docs/high-availability.md). Without it, it always reconciles.',
+      'The Lease that this process must hold to reconcile, as `<namespace>/<name>` (docs/operations/high-availability.md). Without it, it always reconciles.',
     ),
   QUORATE_LEASE_ROLE: z
     .enum(['main', 'shared', 'standby'])

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Decision } from '../../libs/engine/decision.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
 import { type PassSpan, passSpans } from './spans.ts';
 
 const startMs = Date.parse('2026-01-01T00:00:00.000Z');

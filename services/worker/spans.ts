@@ -1,5 +1,5 @@
-import { attributesOf } from '../../libs/engine/attributes.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
+import { attributesOf } from '../../libs/reconciler/attributes.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
 import { formatTraceparent, type TraceContext } from '../../libs/service/traceparent.ts';
 import type { SpanAttributes, SpanOptions, Tracing } from '../../libs/service/tracing.ts';
 

@@ -1,11 +1,14 @@
 import { Gauge, type Registry } from 'prom-client';
 import type { Bus } from '../../libs/bus/bus.ts';
-import type { Engine } from '../../libs/engine/contract.ts';
 import { describeError } from '../../libs/errors/catalogue.ts';
 import { parseKey } from '../../libs/kube/key.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
-import { readAs } from '../../libs/members/backup/notes.ts';
-import { takeSample } from '../../libs/members/usage/measure.ts';
+import { readAs } from '../../libs/members/backup/state.ts';
+import type { Tasks } from '../../libs/queue/tasks.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import { wait } from '../../libs/service/backoff.ts';
+import type { Log } from '../../libs/service/log.ts';
+import { takeSample } from '../../libs/usage/measure.ts';
 import {
   type Measure,
   measures,
@@ -13,10 +16,7 @@ import {
   overdueAtMs,
   type UsageSample,
   usageSample,
-} from '../../libs/members/usage/sample.ts';
-import type { Tasks } from '../../libs/queue/tasks.ts';
-import { wait } from '../../libs/service/backoff.ts';
-import type { Log } from '../../libs/service/log.ts';
+} from '../../libs/usage/sample.ts';
 
 /** How often to ask at most whether a sample is due, in milliseconds. */
 const askEveryMs = 30_000;

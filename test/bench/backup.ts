@@ -12,7 +12,7 @@ import type { BackupPlace } from '../../libs/members/backup/spec.ts';
 import { baseEnvironment, bubblewrapArguments } from '../../libs/sandbox/node/bubblewrap.ts';
 import { ownImage } from '../../services/cli/toolchain/images.ts';
 import { stores } from '../contract/store-setup.ts';
-import { startEtcdProcesses } from '../etcd.ts';
+import { startEtcdProcesses } from '../support/etcd.ts';
 
 const valueBytes = 1_000_000;
 const totalBytes = Number(process.env['MIB'] ?? 1024) << 20;

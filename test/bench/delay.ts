@@ -3,7 +3,7 @@ import { type Bus, connectBus } from '../../libs/bus/bus.ts';
 import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { createLog } from '../../libs/service/log.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { etcdCluster, etcdClusters, namespace, remove } from './members.ts';
 import { percentile } from './report.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ProgramPaths } from '../../services/cli/toolchain/programs.ts';
 import { optionsOfPod, startStand } from '../pipeline/stand.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { createClusters } from './load/clusters.ts';
 import { untilResting } from './load/passes.ts';
 import { ownMiB } from './memory.ts';

@@ -6,7 +6,7 @@ import { type KubeObject, type ResourceType, resourceTypes } from '../../libs/ku
 import { selector } from '../../libs/members/objects/owned.ts';
 import { memberPod } from '../../libs/members/objects/pod.ts';
 import { headlessService } from '../../libs/members/objects/services.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { arePodsReady, claimPolicy, deletePod, measureLoss, namespace, pods } from './members.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { type KubeObject, type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 
 /** How long clusters take to appear and to heal, seen from outside through the Kubernetes API, in milliseconds. */
 

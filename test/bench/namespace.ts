@@ -1,6 +1,6 @@
 import type { Kube } from '../../libs/kube/kube.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { measureReady, namespace } from './members.ts';
 
 /** Makes the namespace of the benchmark, waits until Quorate works in it, runs `measure`, and deletes it again. */

@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Bus, connectBus } from '../../libs/bus/bus.ts';
 import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
-import { type Decision, readDecision } from '../../libs/engine/decision.ts';
-import { redact } from '../../libs/engine/secrets.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
+import { type Decision, readDecision } from '../../libs/reconciler/decision.ts';
+import { redact } from '../../libs/reconciler/secrets.ts';
 import { createLog } from '../../libs/service/log.ts';
 import { openHealing } from './members.ts';
 import { percentile } from './report.ts';

@@ -1,11 +1,6 @@
 import { dirname, join, relative } from 'node:path';
 import type { SourceFile } from './sources.ts';
 
-/** The console shows what the command line tells, with the same code. */
-const toldByBoth = ['story', 'foresee', 'follow', 'records', 'show'].map(
-  (folder) => `services/cli/${folder}`,
-);
-
 /**
  * Imports point one way, and each library of others has one place. What a folder may import is written here;
  * everything else is a finding.
@@ -18,21 +13,26 @@ const mayImport: Record<string, string[]> = {
   'libs/bus': ['libs/errors', 'libs/service', 'libs/kube/key.ts', 'libs/kube/object.ts'],
   'libs/queue': ['libs/errors', 'libs/service'],
   'libs/compat': ['libs/errors', 'libs/kube'],
-  'libs/engine': ['libs/errors', 'libs/kube', 'libs/compat'],
+  'libs/reconciler': ['libs/errors', 'libs/kube', 'libs/compat'],
   'libs/store': ['libs/errors'],
   'libs/members': [
     'libs/errors',
     'libs/compat',
     'libs/certificates',
-    'libs/engine',
+    'libs/reconciler',
     'libs/kube',
     'libs/store/place.ts',
     'libs/service/version.ts',
   ],
+  'libs/controllers': ['libs/errors', 'libs/reconciler', 'libs/members', 'libs/kube', 'libs/store/place.ts'],
+  'libs/usage': ['libs/errors', 'libs/reconciler', 'libs/members', 'libs/kube'],
+  'libs/inspect': ['libs'],
   'libs/engines': [
+    // The lists of all kinds, and the kinds of the archived operators.
+    'libs/controllers',
     'libs/errors',
     'libs/certificates',
-    'libs/engine',
+    'libs/reconciler',
     'libs/members',
     'libs/kube/object.ts',
     'libs/kube/definition.ts',
@@ -54,9 +54,9 @@ const mayImport: Record<string, string[]> = {
   'services/cli/commands/ui.ts': ['libs', 'services/cli', 'services/console/server'],
   'services/cli': ['libs'],
   // What runs in a browser knows nothing of the server but the types of its answers, which are in the model.
-  'services/console/page': ['libs', 'services/console/model', ...toldByBoth],
-  'services/console/model': ['libs', ...toldByBoth],
-  'services/console': ['libs', 'services/cli/cache.ts', ...toldByBoth],
+  'services/console/page': ['libs', 'services/console/model'],
+  'services/console/model': ['libs'],
+  'services/console': ['libs', 'libs/service/cache.ts'],
   deploy: [
     'libs',
     'services/cli/toolchain',

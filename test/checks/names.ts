@@ -16,7 +16,8 @@ const namedAsEngine =
   /engines\/(redis|nats|app)\b|\b[Rr]edises\b|Redis Cluster|(kind: '?|["`])(Redis|Nats|App)(["'`]|$)|\b[Aa]n App\b|\bApps\b/;
 
 /** This code reaches neither the bus nor the queue. So NATS and Redis can only be engines in it. */
-const withoutServers = /^(libs\/(members|engine|kube|store|certificates|sandbox)|services\/backup)\//;
+const withoutServers =
+  /^(libs\/(members|controllers|reconciler|kube|store|certificates|sandbox)|services\/backup)\//;
 const servers = /redis|\bnats/i;
 
 /** Engines and their examples; tests, and what they use; what `npm run generate` makes of the list of engines. */

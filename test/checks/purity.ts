@@ -8,20 +8,21 @@ import type { SourceFile } from './sources.ts';
 const entries = [
   /^libs\/engines\/planners\.ts$/,
   /^libs\/engines\/[^/]+\/planner\.ts$/,
-  /^libs\/engine\/(decide|replay|forecast)\.ts$/,
+  /^libs\/reconciler\/(decide|replay|forecast)\.ts$/,
   /^services\/cli\/replay\/(results|lines)\.ts$/,
 ];
 
 /** Files of ours that may be reached; what observes, acts, or speaks to a server is not among them. */
 const pure = [
   /^libs\/(errors|compat)\//,
-  /^libs\/engine\/(?!pass|act|testing)/,
-  /^libs\/members\/(?!observe\.ts|look\.ts|(backup|restore|preset|upgrade)\/(observe|engine|steps)\.ts|steps\/(?!plan\.ts)|testing\/)/,
+  /^libs\/reconciler\/(?!reconcile|act|testing)/,
+  /^libs\/members\/(?!(facts|backup)\/observe\.ts|facts\/poll\.ts|steps\/(?!plan\.ts|deletions\.ts)|client\/|testing\/)/,
+  /^libs\/controllers\/[^/]+\/(?!(observe|engine|steps)\.ts)/,
   /^libs\/store\/place\.ts$/,
   /^libs\/engines\/(planners|names|versions)\.ts$/,
   /^libs\/engines\/[^/]+\/(?!index\.ts|observe\.ts|steps\/(?!plan\.ts)|steps\.ts|client\/|testing\/)/,
   /^libs\/kube\/(object|definition|key|merge-patch)\.ts$/,
-  /^services\/cli\/(replay\/(results|lines)|show\/paint)\.ts$/,
+  /^services\/cli\/replay\/(results|lines)\.ts$|^libs\/inspect\/text\/paint\.ts$/,
 ];
 
 /** What of Node and of packages only computes. */

@@ -2,13 +2,13 @@ import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { Engine } from '../../libs/engine/contract.ts';
-import { decodeRecording } from '../../libs/engine/recording.ts';
 import { clusterOf } from '../../libs/engines/etcd/testing/cluster.ts';
+import { viewCluster } from '../../libs/inspect/fleet/cluster.ts';
+import { foreseeEdit } from '../../libs/inspect/forecast/forecast.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
-import { foreseeEdit } from '../../services/cli/foresee/foresee.ts';
-import { viewCluster } from '../../services/cli/show/cluster.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import { decodeRecording } from '../../libs/reconciler/recording.ts';
 import { fixturesOf, objectsOf } from './fixtures.ts';
 
 /** A sample of what each command prints with `--json`, by the command. */

@@ -7,7 +7,11 @@ import { type Crd, crdLines, lacking, promised, surface } from './surface.ts';
 const now = await surface();
 
 test('nothing has left the public surface', () => {
-  assert.deepEqual(lacking(promised(), now), [], 'Programs rely on these. Keep them: docs/compatibility.md');
+  assert.deepEqual(
+    lacking(promised(), now),
+    [],
+    'Programs rely on these. Keep them: docs/reference/compatibility.md',
+  );
 });
 
 test('all that is public is listed', () => {

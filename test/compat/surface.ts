@@ -2,10 +2,10 @@ import { globSync, readFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { values } from '../../deploy/chart/values.ts';
-import { decisionSchema } from '../../libs/engine/decision.ts';
-import { definitionsOf } from '../../libs/engine/definitions.ts';
 import { engines } from '../../libs/engines/index.ts';
 import { crdOf } from '../../libs/kube/crd.ts';
+import { decisionSchema } from '../../libs/reconciler/decision.ts';
+import { definitionsOf } from '../../libs/reconciler/definitions.ts';
 import { createMetrics } from '../../libs/service/metrics.ts';
 import { createProgram } from '../../services/cli/program.ts';
 import { apiOf, type Sources } from '../../services/console/server/api.ts';
@@ -75,7 +75,7 @@ export function crdLines({ metadata, spec }: Crd): string[] {
   ];
 }
 
-/** Default versions follow the databases' releases, see docs/compatibility.md. */
+/** Default versions follow the databases' releases, see docs/reference/compatibility.md. */
 const movingDefault = / (spec\.version|(nats|redis)\.image\.tag)$/;
 
 function schemaLines(prefix: string, { properties = {}, required = [] }: Schema): string[] {
@@ -126,7 +126,7 @@ function spelledOut(): string[] {
   const files = globSync('{libs,services}/**/*.ts').filter((path) => !notPublic.test(path));
   return files.flatMap((path) => {
     const text = readFileSync(path, 'utf8');
-    const isOfStatus = /^(libs\/(engine|members|engines)|services\/observer)\//.test(path);
+    const isOfStatus = /^(libs\/(reconciler|members|controllers|engines)|services\/observer)\//.test(path);
     return Object.entries(spellings)
       .filter(([what]) => what !== 'reason' || isOfStatus)
       .flatMap(([what, pattern]) => [...text.matchAll(pattern)].map(([, name]) => `${what} ${name}`));
@@ -135,7 +135,7 @@ function spelledOut(): string[] {
 
 /** What the pages for authors of engines import, and what surface.txt says that they once did, as far as it is still exported. */
 async function documentedImports(): Promise<string[]> {
-  const pages = ['docs/outside-engines.md', 'docs/write-an-engine.md']
+  const pages = ['docs/development/outside-engines.md', 'docs/development/write-an-engine.md']
     .map((path) => readFileSync(path, 'utf8'))
     .join('');
   const shown = [

@@ -4,7 +4,7 @@ import { after, type TestContext } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { findPrograms } from '../../services/cli/toolchain/find.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 
 export const sizes = { desk: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } };
 

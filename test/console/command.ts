@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after } from 'node:test';
 import { promisify } from 'node:util';
-import { bound, endChild, hasEnded } from '../child.ts';
-import { until } from '../wait.ts';
+import { bound, endChild, hasEnded } from '../support/child.ts';
+import { until } from '../support/wait.ts';
 import { limitMs } from './browser.ts';
 
 const cli = join(import.meta.dirname, '../../services/cli/main.ts');

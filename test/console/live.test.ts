@@ -7,9 +7,9 @@ import { after, type TestContext, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { Redis } from 'ioredis';
 import type { Page } from 'playwright-core';
-import { servers as etcd } from '../../libs/engines/etcd/servers.ts';
-import { servers as redis } from '../../libs/engines/redis/servers.ts';
-import type { Foreseen } from '../../services/cli/foresee/foresee.ts';
+import { servers as etcd } from '../../libs/engines/etcd/sandbox-programs.ts';
+import { servers as redis } from '../../libs/engines/redis/sandbox-programs.ts';
+import type { Foreseen } from '../../libs/inspect/forecast/forecast.ts';
 import { startStack } from '../../services/cli/processes/stack.ts';
 import { findPrograms } from '../../services/cli/toolchain/find.ts';
 import { installedImages, installedVersion } from '../../services/cli/toolchain/images.ts';
@@ -17,7 +17,7 @@ import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { createKubectl } from '../e2e/bench/kubectl.ts';
 import { canary, canaryEnvironment } from '../e2e/canary.ts';
 import { etcdCluster, untilServed } from '../e2e/stage.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import {
   button,
   drop,
@@ -38,7 +38,7 @@ const { paths: programs } = await findPrograms(programsNeeded({ kube: false, nat
 const idler = join(folder, 'idler.mjs');
 await writeFile(
   idler,
-  /^```js\n(.*?)^```$/ms.exec(await readFile('docs/outside-engines.md', 'utf8'))?.[1] ?? '',
+  /^```js\n(.*?)^```$/ms.exec(await readFile('docs/development/outside-engines.md', 'utf8'))?.[1] ?? '',
 );
 const { KUBECONFIG, NATS_URL, REDIS_URL, ...inherited } = process.env;
 const environment = { ...inherited, QUORATE_ENGINES: idler };

@@ -6,9 +6,9 @@ import { pipeline } from 'node:stream/promises';
 import { test } from 'node:test';
 import { createGzip, gunzipSync, gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
-import { encodeRecording, type RecordingEntry } from '../../libs/engine/recording.ts';
-import { readRecording, writeRecording } from '../../services/cli/records/file.ts';
-import { until } from '../wait.ts';
+import { readRecording, writeRecording } from '../../libs/inspect/records/file.ts';
+import { encodeRecording, type RecordingEntry } from '../../libs/reconciler/recording.ts';
+import { until } from '../support/wait.ts';
 import {
   button,
   costMs,
@@ -24,7 +24,7 @@ import {
 import { folder, quorate } from './command.ts';
 
 /** The page as a file, with no server at all, on the recording of a real run: a person deletes a pod of a cluster of three. */
-const recording = join(import.meta.dirname, '../../services/cli/story/testing/pod-replaced.quorate');
+const recording = join(import.meta.dirname, '../../libs/inspect/timeline/testing/pod-replaced.quorate');
 const [empty, incident] = [join(folder, 'console.html'), join(folder, 'incident.html')];
 const [open] = await Promise.all([openBrowser(), quorate(['ui', '--export', empty])]);
 const { header, entries } = await readRecording(recording);

@@ -5,14 +5,14 @@ import { type IncomingMessage, request } from 'node:http';
 import { join } from 'node:path';
 import { after, type TestContext, test } from 'node:test';
 import type { Page } from 'playwright-core';
+import { readRecording } from '../../libs/inspect/records/file.ts';
 import type { Right } from '../../libs/kube/client.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { readRecording } from '../../services/cli/records/file.ts';
-import { render, workloadsOf } from '../chart.ts';
-import { reply, startScriptedApi, testToken } from '../kube-api.ts';
-import { startNats } from '../servers.ts';
-import { startService } from '../service-process.ts';
-import { until } from '../wait.ts';
+import { render, workloadsOf } from '../support/chart.ts';
+import { reply, startScriptedApi, testToken } from '../support/kube-api.ts';
+import { startNats } from '../support/servers.ts';
+import { startService } from '../support/service-process.ts';
+import { until } from '../support/wait.ts';
 import { button, costMs, limitMs, openBrowser, picture, untilTexts } from './browser.ts';
 import { folder, startUi } from './command.ts';
 
@@ -22,7 +22,7 @@ import { folder, startUi } from './command.ts';
  */
 
 const { entries } = await readRecording(
-  join(import.meta.dirname, '../../services/cli/story/testing/pod-replaced.quorate'),
+  join(import.meta.dirname, '../../libs/inspect/timeline/testing/pod-replaced.quorate'),
 );
 const recorded = entries.flatMap((entry) =>
   'event' in entry ? [entry.event.event['data'] as KubeObject] : [],

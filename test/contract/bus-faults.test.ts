@@ -5,8 +5,8 @@ import { AckPolicy, jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect as connectNats } from '@nats-io/transport-node';
 import type { Bus } from '../../libs/bus/bus.ts';
 import type { DecisionMeta } from '../../libs/bus/decisions.ts';
-import { startNats } from '../servers.ts';
-import { until } from '../wait.ts';
+import { startNats } from '../support/servers.ts';
+import { until } from '../support/wait.ts';
 import { event, parts, type TestBus, withBus } from './bus-setup.ts';
 
 /** Publishes as a watcher does: again and again with the same id until it is confirmed. */

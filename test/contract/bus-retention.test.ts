@@ -6,9 +6,9 @@ import { connectBus } from '../../libs/bus/bus.ts';
 import { retentionOf, retentionSettings } from '../../libs/bus/retention.ts';
 import { decisionFilter } from '../../libs/bus/subjects.ts';
 import { freePort } from '../../services/cli/processes/servers.ts';
-import { createTestLog } from '../log.ts';
-import { startNats } from '../servers.ts';
-import { until } from '../wait.ts';
+import { createTestLog } from '../support/log.ts';
+import { startNats } from '../support/servers.ts';
+import { until } from '../support/wait.ts';
 import { event, parts, withBus } from './bus-setup.ts';
 
 const key = { engine: 'etcd', namespace: 'default', name: 'a' };

@@ -1,8 +1,8 @@
 import { type Bus, connectBus } from '../../libs/bus/bus.ts';
 import type { EventEnvelope } from '../../libs/bus/envelope.ts';
 import type { EventParts } from '../../libs/bus/subjects.ts';
-import { createTestLog } from '../log.ts';
-import { startNats, type TestServer } from '../servers.ts';
+import { createTestLog } from '../support/log.ts';
+import { startNats, type TestServer } from '../support/servers.ts';
 
 export interface TestBus {
   nats: TestServer;

@@ -5,7 +5,7 @@ import { connect as connectNats } from '@nats-io/transport-node';
 import type { ReadMessage, ReadOptions } from '../../libs/bus/read.ts';
 import { eventFilter, eventSubject } from '../../libs/bus/subjects.ts';
 import { isError } from '../../libs/errors/catalogue.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { event, parts, type TestBus, withBus } from './bus-setup.ts';
 
 async function readAll({ bus, stop }: TestBus, options: Omit<ReadOptions, 'signal'>): Promise<ReadMessage[]> {

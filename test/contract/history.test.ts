@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { openHistoryMove } from '../../libs/bus/history.ts';
 import { defaultLimits } from '../../libs/bus/streams.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { event as bare, parts, withBus } from './bus-setup.ts';
 
 function event(name: string, version: number) {

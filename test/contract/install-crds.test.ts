@@ -3,8 +3,8 @@ import { describe, test } from 'node:test';
 import { connectKube } from '../../libs/kube/client.ts';
 import { installCrds } from '../../libs/kube/install.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { reply, type Script, startScriptedApi } from '../kube-api.ts';
-import { createTestLog } from '../log.ts';
+import { reply, type Script, startScriptedApi } from '../support/kube-api.ts';
+import { createTestLog } from '../support/log.ts';
 
 const name = 'examples.example.quorate.io';
 const spec = {

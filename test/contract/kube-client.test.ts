@@ -4,7 +4,7 @@ import { describe, test } from 'node:test';
 import { QuorateError } from '../../libs/errors/catalogue.ts';
 import { connectKube, type WatchableKube } from '../../libs/kube/client.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
-import { reply, type Script, type ScriptedApi, startScriptedApi, testToken } from '../kube-api.ts';
+import { reply, type Script, type ScriptedApi, startScriptedApi, testToken } from '../support/kube-api.ts';
 
 const { pod } = resourceTypes;
 const object = (name: string) => ({

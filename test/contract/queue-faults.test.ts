@@ -7,9 +7,9 @@ import type { Task } from '../../libs/queue/run.ts';
 import { connectTasks } from '../../libs/queue/tasks.ts';
 import type { Turn } from '../../libs/queue/turn.ts';
 import { linkTo } from '../faults/run/link.ts';
-import { createTestLog } from '../log.ts';
-import { redisCommand, startRedis, type TestServer } from '../servers.ts';
-import { until } from '../wait.ts';
+import { createTestLog } from '../support/log.ts';
+import { redisCommand, startRedis, type TestServer } from '../support/servers.ts';
+import { until } from '../support/wait.ts';
 import { idle, patience, type TestQueue, withQueue } from './queue-setup.ts';
 
 const lock = { lockDurationMs: 2000, stalledIntervalMs: 500 };

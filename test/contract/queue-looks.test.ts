@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { after, describe, test } from 'node:test';
 import type { Looked, LookHandler } from '../../libs/queue/looks.ts';
 import type { TaskHandler } from '../../libs/queue/run.ts';
-import { redisCommand, startRedis } from '../servers.ts';
-import { until } from '../wait.ts';
+import { redisCommand, startRedis } from '../support/servers.ts';
+import { until } from '../support/wait.ts';
 import { idle, type TestQueue, withQueue } from './queue-setup.ts';
 
 const redis = await startRedis();

@@ -3,8 +3,8 @@ import type { Task, TaskHandler } from '../../libs/queue/run.ts';
 import { connectTasks, type Tasks } from '../../libs/queue/tasks.ts';
 import { type QueueWorker, startWorker, type WorkerOptions } from '../../libs/queue/worker.ts';
 import type { ServerAccess } from '../../libs/service/access.ts';
-import { createTestLog } from '../log.ts';
-import { until } from '../wait.ts';
+import { createTestLog } from '../support/log.ts';
+import { until } from '../support/wait.ts';
 
 export interface Run extends Task {
   beganMs: number;

@@ -8,9 +8,9 @@ import type { Task } from '../../libs/queue/run.ts';
 import { connectTasks } from '../../libs/queue/tasks.ts';
 import { type Turn, takeTurn } from '../../libs/queue/turn.ts';
 import { startWorker } from '../../libs/queue/worker.ts';
-import { createTestLog } from '../log.ts';
-import { redisCommand, startRedis, type TestServer } from '../servers.ts';
-import { until } from '../wait.ts';
+import { createTestLog } from '../support/log.ts';
+import { redisCommand, startRedis, type TestServer } from '../support/servers.ts';
+import { until } from '../support/wait.ts';
 import { idle, patience, withQueue } from './queue-setup.ts';
 
 let redis: TestServer;

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { cacheFolder } from '../../services/cli/cache.ts';
+import { cacheFolder } from '../../libs/service/cache.ts';
 import { download, folderOf } from '../../services/cli/toolchain/downloads.ts';
 
 const run = promisify(execFile);

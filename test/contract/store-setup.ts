@@ -5,7 +5,7 @@ import { BlobServiceClient, StorageSharedKeyCredential } from '@azure/storage-bl
 import { openStore } from '../../libs/store/open.ts';
 import type { StorePlace } from '../../libs/store/place.ts';
 import type { Store } from '../../libs/store/store.ts';
-import { type ServerKind, startServer, type TestServer } from '../servers.ts';
+import { type ServerKind, startServer, type TestServer } from '../support/servers.ts';
 import { storePrograms } from './store-programs.ts';
 
 /** A store for tests, and what can go wrong with it. */

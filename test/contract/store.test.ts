@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { after, describe, test } from 'node:test';
 import { type ErrorCode, isError } from '../../libs/errors/catalogue.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { stores } from './store-setup.ts';
 
 /** More than a part of any store, which are what is sent at a time. */

@@ -4,8 +4,8 @@ import { after, describe, test } from 'node:test';
 import { connectKube, type WatchableKube } from '../../libs/kube/client.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
 import { type Change, watchObjects } from '../../libs/kube/watch.ts';
-import { reply, type Script, startScriptedApi } from '../kube-api.ts';
-import { createTestLog } from '../log.ts';
+import { reply, type Script, startScriptedApi } from '../support/kube-api.ts';
+import { createTestLog } from '../support/log.ts';
 
 const pod = (name: string, resourceVersion: string) => ({
   metadata: { name, namespace: 'default', uid: `uid-${name}`, resourceVersion },

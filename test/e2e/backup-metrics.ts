@@ -1,4 +1,4 @@
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import type { Stage } from './stage.ts';
 
 /** What a watcher says of the backups of a cluster, once it knows that the latest drill has failed: by the ends of the metrics' names. */

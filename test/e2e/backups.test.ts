@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { notesAnnotation } from '../../libs/members/notes.ts';
-import { until } from '../wait.ts';
+import { notesAnnotation } from '../../libs/members/state.ts';
+import { until } from '../support/wait.ts';
 import { metricsAfterFailedDrill } from './backup-metrics.ts';
 import { agentImage } from './bench/agent.ts';
 import { createCluster, specOf } from './cluster.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { connectBus } from '../../libs/bus/bus.ts';
-import { createTestLog } from '../log.ts';
-import { until } from '../wait.ts';
+import { createTestLog } from '../support/log.ts';
+import { until } from '../support/wait.ts';
 import { type Service, services } from './bench/operator.ts';
 import { clusterKinds } from './kinds.ts';
 import type { Stage } from './stage.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
-import { type Value, valuesIn } from '../../libs/engines/cassandra/session.ts';
+import { type Value, valuesIn } from '../../libs/engines/cassandra/client/session.ts';
 import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import { killWorkers } from './kill-workers.ts';
 import { askerOf, cassandraLife } from './lives/cassandra.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { describe } from 'node:test';
-import { textOf, textsOf } from '../../libs/engines/cassandra/session.ts';
+import { textOf, textsOf } from '../../libs/engines/cassandra/client/session.ts';
 import { killWorkers } from './kill-workers.ts';
 import { askerOf, cassandraLife } from './lives/cassandra.ts';
 import { storyteller } from './lives/life.ts';

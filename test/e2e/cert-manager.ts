@@ -1,8 +1,8 @@
 import type { Authority } from '../../libs/certificates/authority.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
-import { dataOf } from '../../libs/members/password.ts';
+import { dataOf } from '../../libs/members/auth/password.ts';
 import { issuedFor } from '../../libs/members/testing/issuer.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import type { Stage } from './stage.ts';
 
 /** What cert-manager does as far as Quorate sees it, done by hand: real certificates, when a test says so. */

@@ -2,8 +2,8 @@ import { X509Certificate } from 'node:crypto';
 import { connect } from 'node:tls';
 import { authorityOf } from '../../libs/certificates/authority.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { dataOf, entriesOf } from '../../libs/members/password.ts';
-import { until } from '../wait.ts';
+import { dataOf, entriesOf } from '../../libs/members/auth/password.ts';
+import { until } from '../support/wait.ts';
 import type { PodStatus } from './look.ts';
 import type { Stage } from './stage.ts';
 

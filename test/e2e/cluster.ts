@@ -6,9 +6,9 @@ import {
 } from '../../libs/engines/etcd/client/client.ts';
 import { nameFromPeerUrls } from '../../libs/engines/etcd/names.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { olderVersion } from '../etcd-versions.ts';
-import { until } from '../wait.ts';
-import { startWriter, type Writer } from '../writer.ts';
+import { olderVersion } from '../support/etcd-versions.ts';
+import { until } from '../support/wait.ts';
+import { startWriter, type Writer } from '../support/writer.ts';
 import { canaryEnvironment } from './canary.ts';
 import { checkNumbers, isGoing, lookOf, namesOf, type PodStatus } from './look.ts';
 import { conditionOf, etcdCluster, type Stage, statusOf } from './stage.ts';

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { noHome } from '../command.ts';
+import { noHome } from '../support/command.ts';
 import type { Stage } from './stage.ts';
 
 const main = join(import.meta.dirname, '../../services/cli/main.ts');

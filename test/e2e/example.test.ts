@@ -6,8 +6,8 @@ import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import { example } from '../../libs/engines/etcd/example.ts';
 import { thingsToTry } from '../../services/cli/show/things-to-try.ts';
-import { olderVersion as version } from '../etcd-versions.ts';
-import { until } from '../wait.ts';
+import { olderVersion as version } from '../support/etcd-versions.ts';
+import { until } from '../support/wait.ts';
 import { adoptCluster } from './cluster.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 

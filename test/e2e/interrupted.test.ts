@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { describe } from 'node:test';
 import { generateX25519Identity } from 'age-encryption';
 import { type KubeObject, labels } from '../../libs/kube/object.ts';
-import type { Store } from '../writer.ts';
+import type { Store } from '../support/writer.ts';
 import { ipOf } from './certificates.ts';
 import { quorate } from './command-line.ts';
 import { killWorkerPods, killWorkers } from './kill-workers.ts';

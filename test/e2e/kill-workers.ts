@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { descendantsOf, stillRunning } from '../processes.ts';
-import { until } from '../wait.ts';
+import { descendantsOf, stillRunning } from '../support/processes.ts';
+import { until } from '../support/wait.ts';
 import { realBenchOf } from './bench/bench.ts';
 import type { Stage } from './stage.ts';
 import { isReady } from './watched.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { currentObject } from '../../libs/compat/objects.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { memberNumber } from '../../libs/members/names.ts';
-import { notesAnnotation, parseNotes } from '../../libs/members/notes.ts';
+import { notesAnnotation, parseNotes } from '../../libs/members/state.ts';
 import { isReady, type Watched } from './watched.ts';
 /** What can be seen of any cluster in Kubernetes, whatever its engine. */
 

@@ -1,4 +1,4 @@
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { type Stage, statusOf } from './stage.ts';
 
 /**

@@ -4,7 +4,7 @@ import { styleText } from 'node:util';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded, programVariables } from '../../services/cli/toolchain/programs.ts';
-import { runProgram } from '../program.ts';
+import { runProgram } from '../support/program.ts';
 import { runVariable, writeBench } from './bench/bench.ts';
 import { createHelm, releaseName } from './bench/helm.ts';
 import { createKubectl, type Kubectl } from './bench/kubectl.ts';

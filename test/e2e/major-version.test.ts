@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { until } from '../wait.ts';
-import { startWriter } from '../writer.ts';
+import { until } from '../support/wait.ts';
+import { startWriter } from '../support/writer.ts';
 import { addressesOf } from './lives/living.ts';
 import { connectServer } from './lives/postgres.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';

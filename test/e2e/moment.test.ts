@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { servers as mysql } from '../../libs/engines/mysql/servers.ts';
-import { until } from '../wait.ts';
+import { servers as mysql } from '../../libs/engines/mysql/sandbox-programs.ts';
+import { until } from '../support/wait.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 
 /** Back to any moment: what a cluster wrote until then is there, and nothing of what came after. */

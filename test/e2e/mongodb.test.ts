@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, type TestContext } from 'node:test';
 import type { MongoClient } from 'mongodb';
-import { type MongodbFacts, nameOf } from '../../libs/engines/mongodb/said.ts';
-import { notesAnnotation } from '../../libs/members/notes.ts';
-import { tlsAnnotation } from '../../libs/members/tls.ts';
-import { minorOf } from '../../libs/members/versions.ts';
+import { type MongodbFacts, nameOf } from '../../libs/engines/mongodb/facts.ts';
+import { minorOf } from '../../libs/members/spec/versions.ts';
+import { notesAnnotation } from '../../libs/members/state.ts';
+import { tlsAnnotation } from '../../libs/members/tls/certificates.ts';
 import { storyteller } from './lives/life.ts';
 import { uidsOf } from './lives/living.ts';
 import { oldServers, oldVersions } from './old-mongodb/servers.ts';

@@ -12,7 +12,7 @@ import { mysqlLife } from './lives/mysql.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';
 
-/** Backup, BackupSchedule and Restore of Oracle's archived operator, as docs/mysql.md shows them, while a client writes. */
+/** Backup, BackupSchedule and Restore of Oracle's archived operator, as docs/engines/mysql.md shows them, while a client writes. */
 
 const seen = await openStage();
 const { stage } = seen;
@@ -21,7 +21,7 @@ const cluster = living(seen, 'mysql', mysqlLife);
 const { life, until, leader } = cluster;
 
 const page =
-  readFileSync('docs/mysql.md', 'utf8').split('\n## Backup, BackupSchedule and Restore\n')[1] ?? '';
+  readFileSync('docs/engines/mysql.md', 'utf8').split('\n## Backup, BackupSchedule and Restore\n')[1] ?? '';
 const shown = [...page.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].flatMap(([, block = '']) =>
   parseAllDocuments(block.replaceAll('https://s3.example.com', endpoint)).map(
     (each) => each.toJS() as KubeObject,

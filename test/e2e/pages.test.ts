@@ -7,7 +7,7 @@ import { after, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 import { parse } from 'yaml';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { openStage } from './stage.ts';
 
 /** Pages begin with a first cluster, or what is done with it. Whoever types what they say gets that. */
@@ -71,7 +71,7 @@ database('etcd', () => {
 
   begins('backups', /hello\nworld\n$/);
 
-  test('docs/etcd.md: the commands for a cluster that speaks TLS', async () => {
+  test('docs/engines/etcd.md: the commands for a cluster that speaks TLS', async () => {
     assert.match(await follow(await partOf('etcd', 'TLS')), /hello\nworld\n$/);
   });
 });
@@ -79,7 +79,7 @@ database('etcd', () => {
 database('Redis', () => {
   begins('redis', /world\n$/);
 
-  test('docs/redis.md: the commands for backups', async () => {
+  test('docs/engines/redis.md: the commands for backups', async () => {
     assert.match(await follow(await partOf('redis', 'Backups')), /world\n$/);
   });
 });

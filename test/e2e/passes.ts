@@ -1,6 +1,6 @@
-import type { Decision } from '../../libs/engine/decision.ts';
 import type { EtcdFacts } from '../../libs/engines/etcd/facts.ts';
-import { until } from '../wait.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import { until } from '../support/wait.ts';
 import type { Stage } from './stage.ts';
 import type { Watched } from './watched.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { passedOver } from '../../libs/engines/postgres/begin.ts';
+import { passedOver } from '../../libs/engines/postgres/pod/files.ts';
 import { living } from './lives/living.ts';
 import { postgresLife } from './lives/postgres.ts';
 import { conditionOf, openStage } from './stage.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { createCluster } from './cluster.ts';
 import { quorate } from './command-line.ts';
 import { redisLife } from './lives/redis.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import { tlsPort } from '../../libs/engines/redis/ports.ts';
-import { changedAtAnnotation } from '../../libs/members/binding.ts';
-import { tlsAnnotation } from '../../libs/members/tls.ts';
+import { changedAtAnnotation } from '../../libs/members/auth/binding.ts';
+import { tlsAnnotation } from '../../libs/members/tls/certificates.ts';
 import { isShownBy, letRenew } from './certificates.ts';
 import { storyteller } from './lives/life.ts';
 import { living } from './lives/living.ts';

@@ -3,7 +3,7 @@ import type { LookupFunction } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Document, MongoClient, type MongoClientOptions } from 'mongodb';
 import { messageOf } from '../../libs/errors/catalogue.ts';
-import { entriesOf } from '../../libs/members/password.ts';
+import { entriesOf } from '../../libs/members/auth/password.ts';
 import type { Seen } from './cluster.ts';
 import { watchedLife } from './lives/living.ts';
 import { mongodbLife } from './lives/mongodb.ts';

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { basename } from 'node:path';
 import { after } from 'node:test';
-import type { StandingBlock } from '../../libs/engine/blocked.ts';
-import type { Servers } from '../../libs/engine/servers.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { until } from '../wait.ts';
+import type { StandingBlock } from '../../libs/reconciler/blocked.ts';
+import type { Servers } from '../../libs/reconciler/sandbox-programs.ts';
+import { until } from '../support/wait.ts';
 import { type Bench, readBench } from './bench/bench.ts';
 import { allServers } from './bench/sandbox.ts';
 import { type Place, startPlace } from './bench/start.ts';

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { after, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { engineOf } from '../../libs/engines/index.ts';
-import { createRandom } from '../random.ts';
+import { createRandom } from '../support/random.ts';
 import { chosenLives, inGate } from './lives/all.ts';
 import { chapters } from './lives/life.ts';
 import { type Living, living } from './lives/living.ts';

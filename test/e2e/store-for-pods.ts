@@ -4,7 +4,7 @@ import { after } from 'node:test';
 import type { Store } from '../../libs/store/store.ts';
 import { stores } from '../contract/store-setup.ts';
 import { type Link, linkTo } from '../faults/run/link.ts';
-import type { TestServer } from '../servers.ts';
+import type { TestServer } from '../support/servers.ts';
 import type { Stage } from './stage.ts';
 
 /** A store of this machine with a bucket `backups`. That for S3 checks signatures: of the user `quorate`, with the key `ours-alone`. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 import { createCluster, endpointOf } from './cluster.ts';
 import { openStage, statusOf } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';

@@ -6,9 +6,9 @@ import { parse } from 'yaml';
 import { createAuthority, yearFrom } from '../../libs/certificates/authority.ts';
 import { type ClientTls, type Connect, connectEtcd } from '../../libs/engines/etcd/client/client.ts';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { dataOf, entriesOf } from '../../libs/members/password.ts';
-import { olderVersion } from '../etcd-versions.ts';
-import { until } from '../wait.ts';
+import { dataOf, entriesOf } from '../../libs/members/auth/password.ts';
+import { olderVersion } from '../support/etcd-versions.ts';
+import { until } from '../support/wait.ts';
 import { certManagerOn } from './cert-manager.ts';
 import { ipOf, isShownBy, letRenew } from './certificates.ts';
 import { adoptCluster, specOf, type TestCluster } from './cluster.ts';
@@ -152,7 +152,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
     after(certManager.remove);
 
     chapter('it says what hinders that, and begins when there is a certificate', async () => {
-      const page = await readFile('docs/cert-manager.md', 'utf8');
+      const page = await readFile('docs/operations/tls.md', 'utf8');
       const [, example = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? [];
       await stage.apply(parse(example));
       await cluster.says('Blocked', 'CertificateMissing', /this Kubernetes has no cert-manager/);

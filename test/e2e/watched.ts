@@ -1,10 +1,10 @@
-import type { Decision } from '../../libs/engine/decision.ts';
+import { followDecisions } from '../../libs/inspect/fleet/decisions.ts';
 import { connectKube } from '../../libs/kube/client.ts';
 import { parseKey } from '../../libs/kube/key.ts';
 import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import { watchObjects } from '../../libs/kube/watch.ts';
-import { followDecisions } from '../../services/cli/follow/decisions.ts';
-import { createTestLog } from '../log.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import { createTestLog } from '../support/log.ts';
 import { clusterTypes } from './kinds.ts';
 import type { Stage } from './stage.ts';
 

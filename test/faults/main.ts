@@ -1,9 +1,9 @@
 import { globSync } from 'node:fs';
 import { styleText } from 'node:util';
-import { servers } from '../../libs/engines/etcd/servers.ts';
+import { servers } from '../../libs/engines/etcd/sandbox-programs.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded, programVariables } from '../../services/cli/toolchain/programs.ts';
-import { runProgram } from '../program.ts';
+import { runProgram } from '../support/program.ts';
 import { runInput } from './input/whole.ts';
 import { type Plan, readPlan } from './plan.ts';
 import type { CaseResult } from './run/case.ts';

@@ -3,8 +3,8 @@ import { globSync, readFileSync, statSync } from 'node:fs';
 import { appendFile, cp, mkdir, readdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { digest } from '../../libs/engine/digest.ts';
 import { defaultPath, type ImageRecipe } from '../../libs/members/testing/image-recipe.ts';
+import { digest } from '../../libs/reconciler/digest.ts';
 import { unpackDebian } from '../../services/cli/toolchain/debian.ts';
 import { download, folderOf } from '../../services/cli/toolchain/downloads.ts';
 

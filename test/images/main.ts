@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import type { ImageRecipe } from '../../libs/members/testing/image-recipe.ts';
 import { createTurns } from '../../libs/service/turns.ts';
 import { checkoutOf, releases } from '../compat/releases.ts';
-import { runProgram } from '../program.ts';
+import { runProgram } from '../support/program.ts';
 import { buildRoot, digestOf } from './build.ts';
 import { buildGoPrograms } from './go.ts';
 import { type Ctr, hasImage, importImage } from './import.ts';

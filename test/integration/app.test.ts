@@ -4,9 +4,6 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import type { Engine } from '../../libs/engine/contract.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
-import { runPass } from '../../libs/engine/pass.ts';
 import { engine as app } from '../../libs/engines/app/index.ts';
 import { appResource } from '../../libs/engines/app/resource.ts';
 import { isError } from '../../libs/errors/catalogue.ts';
@@ -15,11 +12,14 @@ import { crdOf } from '../../libs/kube/crd.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { installCrds } from '../../libs/kube/install.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import { runPass } from '../../libs/reconciler/reconcile.ts';
 import { manageProcess } from '../../services/cli/processes/managed.ts';
 import { sandbox } from '../../services/cli/processes/sandbox.ts';
 import { freePort } from '../../services/cli/processes/servers.ts';
-import { createTestLog } from '../log.ts';
-import { until } from '../wait.ts';
+import { createTestLog } from '../support/log.ts';
+import { until } from '../support/wait.ts';
 
 /** An App whose "database" is a script, on the sandbox: its members are asked by commands of its own. */
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
-import { existingServers, render, replicated, workloadsOf } from '../chart.ts';
+import { existingServers, render, replicated, workloadsOf } from '../support/chart.ts';
 
 /** In place of a port: all those of the members of database clusters, and of nobody else. */
 const anyOfMembers = 0;

@@ -15,7 +15,7 @@ import {
   replicated,
   type Workload,
   workloadsOf,
-} from '../chart.ts';
+} from '../support/chart.ts';
 
 const workerOf = (objects: KubeObject[]) =>
   workloadsOf(objects).find(({ metadata }) => metadata.name === 'quorate-worker');

@@ -22,7 +22,7 @@ import {
   replicated,
   type Workload,
   workloadsOf,
-} from '../chart.ts';
+} from '../support/chart.ts';
 
 /** What people install, each with what is special about it. */
 const cases: [what: string, rendering: Parameters<typeof render>][] = [

@@ -3,10 +3,10 @@ import { type ChildProcess, execFile } from 'node:child_process';
 import { join } from 'node:path';
 import test from 'node:test';
 import { promisify } from 'node:util';
-import { freshFolder, quorate, said } from '../command.ts';
-import { descendantsOf, stillRunning } from '../processes.ts';
-import { startRedis } from '../servers.ts';
-import { until } from '../wait.ts';
+import { freshFolder, quorate, said } from '../support/command.ts';
+import { descendantsOf, stillRunning } from '../support/processes.ts';
+import { startRedis } from '../support/servers.ts';
+import { until } from '../support/wait.ts';
 
 const pidOf = ({ pid }: ChildProcess): number => pid ?? assert.fail('it did not start');
 

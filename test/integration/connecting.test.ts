@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { test } from 'node:test';
 import { connectEtcd } from '../../libs/engines/etcd/client/client.ts';
 import { connectingLimitMs } from '../../libs/engines/etcd/client/connecting.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 
 /** Listens at a port, which it tells, and is then frozen: who comes after the first two hears nothing at all. */
 const listener = `

@@ -5,12 +5,12 @@ import { describe, test } from 'node:test';
 import { engineOf, engines } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { nameProblem } from '../../libs/members/names.ts';
-import { helm, objectsIn, render, workloadsOf } from '../chart.ts';
 import { allLives } from '../e2e/lives/all.ts';
 import { columns, withRow } from '../e2e/lives/readme-table.ts';
+import { helm, objectsIn, render, workloadsOf } from '../support/chart.ts';
 
 /** What the documentation shows is what the chart takes; commands for a cluster are for the end-to-end tests. */
-const pages = globSync(['*.md', 'docs/*.md'])
+const pages = globSync(['*.md', 'docs/**/*.md'])
   .sort()
   .map((path) => ({
     path,
@@ -22,7 +22,7 @@ const blocks = (text: string, language: string): string[] =>
 
 /** All YAML, but for the page whose engine there is only when somebody follows it. */
 const examples: object[] = pages
-  .filter(({ path }) => path !== 'docs/write-an-engine.md')
+  .filter(({ path }) => path !== 'docs/development/write-an-engine.md')
   .flatMap(({ text }) => blocks(text, 'yaml'))
   .flatMap((block) => objectsIn(block));
 
@@ -90,7 +90,7 @@ describe('documentation', () => {
       const kind = engineOf(name)?.resource.kind;
       const isOffered = name === engineNames[0] || RegExp(`\`(npm start -- )?${name}\``).test(readme);
       assert.ok(isOffered, `the README says how to try ${name}`);
-      assert.match(readFileSync(`docs/${name}.md`, 'utf8'), RegExp(`^kind: ${kind}$`, 'm'), name);
+      assert.match(readFileSync(`docs/engines/${name}.md`, 'utf8'), RegExp(`^kind: ${kind}$`, 'm'), name);
     }
   });
 
@@ -106,7 +106,7 @@ describe('documentation', () => {
     const changed = withRow(readme, 'etcd', [results], 'here').split('\n');
     assert.deepEqual(
       changed.filter((line) => !readme.includes(line)),
-      ['| [etcd](docs/etcd.md) | ✓ | – | – | **failed** | – | – | – | here |'],
+      ['| [etcd](docs/engines/etcd.md) | ✓ | – | – | **failed** | – | – | – | here |'],
     );
   });
 

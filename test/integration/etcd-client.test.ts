@@ -3,13 +3,13 @@ import { execFile } from 'node:child_process';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { askMember } from '../../libs/engines/etcd/ask.ts';
 import { connectEtcd, type EtcdClient } from '../../libs/engines/etcd/client/client.ts';
 import { type EtcdErrorCode, isEtcdError } from '../../libs/engines/etcd/client/errors.ts';
-import { readinessPath } from '../../libs/engines/etcd/start.ts';
-import { type EtcdProcess, type EtcdProcesses, startEtcdProcesses } from '../etcd.ts';
-import { until } from '../wait.ts';
-import { startWriter } from '../writer.ts';
+import { askMember } from '../../libs/engines/etcd/client/facts.ts';
+import { readinessPath } from '../../libs/engines/etcd/pod/start.ts';
+import { type EtcdProcess, type EtcdProcesses, startEtcdProcesses } from '../support/etcd.ts';
+import { until } from '../support/wait.ts';
+import { startWriter } from '../support/writer.ts';
 
 const run = promisify(execFile);
 /** For members that elect nobody because the machine is busy: that would be another story than the one told. */

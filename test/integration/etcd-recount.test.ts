@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import type { ActContext } from '../../libs/engine/contract.ts';
 import { connectEtcd } from '../../libs/engines/etcd/client/client.ts';
 import { recount } from '../../libs/engines/etcd/steps/database.ts';
-import { startEtcdProcesses } from '../etcd.ts';
-import { until } from '../wait.ts';
+import type { ActContext } from '../../libs/reconciler/contract.ts';
+import { startEtcdProcesses } from '../support/etcd.ts';
+import { until } from '../support/wait.ts';
 
 const quotaBytes = 4_000_000;
 

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { labelsOf } from '../../libs/engine/contract.ts';
-import { runPass } from '../../libs/engine/pass.ts';
 import { engine } from '../../libs/engines/etcd/index.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { createMemoryKube } from '../../libs/kube/memory-kube.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
-import { startEtcdProcesses } from '../etcd.ts';
-import { sumOf } from '../metrics.ts';
+import { labelsOf } from '../../libs/reconciler/contract.ts';
+import { runPass } from '../../libs/reconciler/reconcile.ts';
+import { startEtcdProcesses } from '../support/etcd.ts';
+import { sumOf } from '../support/metrics.ts';
 
-/** The numbers of docs/rest.md. */
+/** The numbers of docs/concepts/reconciliation.md. */
 const kubeRequests = 6;
 const callsToEachMember = 3;
 
-test('a pass of etcd with nothing to do, and a look, ask as little as docs/rest.md says', async (t) => {
+test('a pass of etcd with nothing to do, and a look, ask as little as docs/concepts/reconciliation.md says', async (t) => {
   const processes = await startEtcdProcesses({ count: 1 });
   t.after(() => processes.stop());
   const [endpoint = ''] = processes.endpoints();

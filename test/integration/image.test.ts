@@ -8,11 +8,11 @@ import { promisify } from 'node:util';
 import { services } from '../../deploy/image/app.ts';
 import { user } from '../../deploy/image/system.ts';
 import { allocatorSettings, compiledSettings, nodeOptionsOf } from '../../libs/service/runtime.ts';
-import { reply, startScriptedApi, testToken } from '../kube-api.ts';
-import { startNats, startRedis } from '../servers.ts';
-import { createServiceAccount, type ServiceAccount, serviceAccountPath } from '../service-account.ts';
-import { startService } from '../service-process.ts';
-import { until } from '../wait.ts';
+import { reply, startScriptedApi, testToken } from '../support/kube-api.ts';
+import { startNats, startRedis } from '../support/servers.ts';
+import { createServiceAccount, type ServiceAccount, serviceAccountPath } from '../support/service-account.ts';
+import { startService } from '../support/service-process.ts';
+import { until } from '../support/wait.ts';
 
 /** The root file system of the image, as `npm run image` and the Dockerfile make it, run as a container runs it. */
 const dir = mkdtempSync(join(tmpdir(), 'quorate-image-'));
@@ -119,14 +119,14 @@ test('has the page of the console, and not what builds it', async (t) => {
   assert.equal(await service.stop(), 0);
 });
 
-test('docs/metrics.md has the metrics that there are', () => {
+test('docs/reference/metrics.md has the metrics that there are', () => {
   const rows = [...told]
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([metric, { help, by }]) => {
       const of = by.length === services.length ? 'every service' : by.join(', ');
       return `| \`${metric}\` | ${of} | ${help} |`;
     });
-  const documented = readFileSync('docs/metrics.md', 'utf8').split('\n');
+  const documented = readFileSync('docs/reference/metrics.md', 'utf8').split('\n');
   assert.deepEqual(
     documented.filter((line) => line.startsWith('| `quorate_')),
     rows,

@@ -10,13 +10,13 @@ import { decisionFilter } from '../../libs/bus/subjects.ts';
 import { connectKube, type WatchableKube } from '../../libs/kube/client.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
 import { registrationLabel } from '../../libs/kube/registered/registration.ts';
-import { endChild } from '../child.ts';
-import { createTestLog } from '../log.ts';
 import { toy, toyType } from '../pipeline/engine/resource.ts';
-import { startSandboxApi } from '../sandbox-api.ts';
-import { startNats, startRedis } from '../servers.ts';
-import { type ServiceProcess, startService } from '../service-process.ts';
-import { until } from '../wait.ts';
+import { endChild } from '../support/child.ts';
+import { createTestLog } from '../support/log.ts';
+import { startSandboxApi } from '../support/sandbox-api.ts';
+import { startNats, startRedis } from '../support/servers.ts';
+import { type ServiceProcess, startService } from '../support/service-process.ts';
+import { until } from '../support/wait.ts';
 
 /** Where the Secrets are; the clusters are in another. */
 const quorate = 'quorate-system';
@@ -32,7 +32,7 @@ interface Api {
 
 async function startApi(t: TestContext, id: string): Promise<Api> {
   const directory = await mkdtemp(join(tmpdir(), 'quorate-kubes-'));
-  const child = fork('test/sandbox-api-process.ts', [directory], { stdio: 'ignore' });
+  const child = fork('test/support/sandbox-api-process.ts', [directory], { stdio: 'ignore' });
   t.after(async () => {
     await endChild(child, 'SIGKILL');
     await rm(directory, { recursive: true, force: true });

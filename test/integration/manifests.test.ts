@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import { engines } from '../../libs/engines/index.ts';
-import { readManifests } from '../../services/cli/foresee/manifest.ts';
+import { readManifests } from '../../libs/inspect/forecast/manifest.ts';
 
 /** The CLI and the real kubectl read the same files. */
 

@@ -9,11 +9,11 @@ import { buffer } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
 import { AckPolicy, jetstream, jetstreamManager, StorageType } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import type { KeptPart } from '../../libs/engine/copying.ts';
-import { copying } from '../../libs/engines/nats/copying.ts';
+import { copying } from '../../libs/engines/nats/backup/index.ts';
 import { ports } from '../../libs/engines/nats/rules.ts';
-import { bound, endChild } from '../child.ts';
-import { until } from '../wait.ts';
+import type { KeptPart } from '../../libs/reconciler/backup.ts';
+import { bound, endChild } from '../support/child.ts';
+import { until } from '../support/wait.ts';
 
 /** Copies of real servers, which a smaller cluster is filled with. */
 

@@ -9,15 +9,15 @@ import { parse } from 'yaml';
 import { startStack } from '../../services/cli/processes/stack.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
-import { render, replicated, workloadsOf } from '../chart.ts';
-import { hasEnded } from '../child.ts';
 import { createKubectl } from '../e2e/bench/kubectl.ts';
-import { startService } from '../service-process.ts';
-import { until } from '../wait.ts';
+import { render, replicated, workloadsOf } from '../support/chart.ts';
+import { hasEnded } from '../support/child.ts';
+import { startService } from '../support/service-process.ts';
+import { until } from '../support/wait.ts';
 
-/** The package of docs/outside-engines.md, installed in a folder that has nothing else. */
+/** The package of docs/development/outside-engines.md, installed in a folder that has nothing else. */
 
-const page = await readFile('docs/outside-engines.md', 'utf8');
+const page = await readFile('docs/development/outside-engines.md', 'utf8');
 const block = (language: string) => RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\`$`, 'm').exec(page)?.[1] ?? '';
 
 const cwd = await mkdtemp(join(tmpdir(), 'quorate-outside-'));

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { after, test } from 'node:test';
 import { Cluster, Redis } from 'ioredis';
-import { copying } from '../../libs/engines/redis/copying.ts';
+import { copying } from '../../libs/engines/redis/backup/index.ts';
 import { shareOf } from '../../libs/members/backup/job.ts';
-import type { Restore } from '../redis.ts';
-import { isWell, openRedisStand, type RedisStand } from '../redis-stand.ts';
+import type { Restore } from '../support/redis.ts';
+import { isWell, openRedisStand, type RedisStand } from '../support/redis-stand.ts';
 
 /** Copies of real servers, with which others begin: as many shards or not. */
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { Cluster, Redis } from 'ioredis';
-import { acceptLossAnnotation } from '../../libs/engine/blocked.ts';
 import { redisResource } from '../../libs/engines/redis/resource.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
-import { isWell, openRedisStand } from '../redis-stand.ts';
+import { acceptLossAnnotation } from '../../libs/reconciler/blocked.ts';
+import { isWell, openRedisStand } from '../support/redis-stand.ts';
 
 /** Shards of a Redis Cluster are lost for good, on real servers, and a person accepts that. */
 

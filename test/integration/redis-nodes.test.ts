@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { Cluster, Redis } from 'ioredis';
-import { type Connect, connectRedis, type RedisNode } from '../../libs/engines/redis/client.ts';
+import { type Connect, connectRedis, type RedisNode } from '../../libs/engines/redis/client/client.ts';
 import { redisError } from '../../libs/engines/redis/errors.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
-import { dataOf, entriesOf } from '../../libs/members/password.ts';
-import { isWell, openRedisStand } from '../redis-stand.ts';
+import { dataOf, entriesOf } from '../../libs/members/auth/password.ts';
+import { isWell, openRedisStand } from '../support/redis-stand.ts';
 
 /** A Redis Cluster on real servers. */
 

@@ -6,9 +6,9 @@ import { redisResource } from '../../libs/engines/redis/resource.ts';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import { labels, resourceTypes } from '../../libs/kube/object.ts';
-import { notesAnnotation } from '../../libs/members/notes.ts';
-import { isWell, openRedisStand } from '../redis-stand.ts';
-import { until } from '../wait.ts';
+import { notesAnnotation } from '../../libs/members/state.ts';
+import { isWell, openRedisStand } from '../support/redis-stand.ts';
+import { until } from '../support/wait.ts';
 
 /** One primary with its replicas on real servers, without Redis Cluster. */
 

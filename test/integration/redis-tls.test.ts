@@ -2,15 +2,15 @@ import assert from 'node:assert/strict';
 import { isIP } from 'node:net';
 import { after, test } from 'node:test';
 import { Redis } from 'ioredis';
-import { tlsOptions } from '../../libs/engines/redis/client.ts';
+import { tlsOptions } from '../../libs/engines/redis/client/client.ts';
 import { portFor } from '../../libs/engines/redis/ports.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
+import { entriesOf } from '../../libs/members/auth/password.ts';
 import { memberHost, memberNumber } from '../../libs/members/names.ts';
-import { entriesOf } from '../../libs/members/password.ts';
-import { parseMemberTls, tlsAnnotation } from '../../libs/members/tls.ts';
-import { modeOf, onlyTls } from '../../libs/members/tls-modes.ts';
-import { isWell, openRedisStand } from '../redis-stand.ts';
-import { until } from '../wait.ts';
+import { parseMemberTls, tlsAnnotation } from '../../libs/members/tls/certificates.ts';
+import { modeOf, onlyTls } from '../../libs/members/tls/modes.ts';
+import { isWell, openRedisStand } from '../support/redis-stand.ts';
+import { until } from '../support/wait.ts';
 
 /** A Redis Cluster on real servers, which turns to TLS and back. */
 

@@ -5,17 +5,17 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { type Bus, connectBus } from '../../libs/bus/bus.ts';
 import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
 import { etcdResource, etcdResourceType } from '../../libs/engines/etcd/resource.ts';
 import { connectKube, type WatchableKube } from '../../libs/kube/client.ts';
 import { crdOf } from '../../libs/kube/crd.ts';
 import { installCrds } from '../../libs/kube/install.ts';
 import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
-import { createTestLog } from '../log.ts';
-import { startSandboxApi } from '../sandbox-api.ts';
-import { startNats, startRedis } from '../servers.ts';
-import { startService } from '../service-process.ts';
-import { until } from '../wait.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import { createTestLog } from '../support/log.ts';
+import { startSandboxApi } from '../support/sandbox-api.ts';
+import { startNats, startRedis } from '../support/servers.ts';
+import { startService } from '../support/service-process.ts';
+import { until } from '../support/wait.ts';
 
 /** Two operators in one Kubernetes cluster, as the coreos etcd-operator could run: each looks after its own. */
 

@@ -7,18 +7,18 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { type Bus, connectBus } from '../../libs/bus/bus.ts';
 import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
-import type { Decision } from '../../libs/engine/decision.ts';
 import { etcdResource } from '../../libs/engines/etcd/resource.ts';
 import { connectKube } from '../../libs/kube/client.ts';
 import { crdOf } from '../../libs/kube/crd.ts';
 import { installCrds } from '../../libs/kube/install.ts';
 import { keysOf } from '../../libs/queue/redis.ts';
-import { createTestLog } from '../log.ts';
-import { startSandboxApi } from '../sandbox-api.ts';
-import { redisCommand, startNats, startRedis } from '../servers.ts';
-import { type ServiceProcess, startService } from '../service-process.ts';
-import { type CollectedSpan, type Collector, startCollector } from '../trace-collector.ts';
-import { until } from '../wait.ts';
+import type { Decision } from '../../libs/reconciler/decision.ts';
+import { createTestLog } from '../support/log.ts';
+import { startSandboxApi } from '../support/sandbox-api.ts';
+import { redisCommand, startNats, startRedis } from '../support/servers.ts';
+import { type ServiceProcess, startService } from '../support/service-process.ts';
+import { type CollectedSpan, type Collector, startCollector } from '../support/trace-collector.ts';
+import { until } from '../support/wait.ts';
 
 /** One change of a cluster, from `kubectl apply` to its status, as a collector of traces sees it. */
 

@@ -17,10 +17,10 @@ import { type KubeObject, labels, type ResourceType, resourceTypes } from '../..
 import { readTraceparent } from '../../libs/service/traceparent.ts';
 import { noTracing } from '../../libs/service/tracing.ts';
 import { runWatcher, type WatchedEngine, type WatcherOptions } from '../../services/watcher/watcher.ts';
-import { createTestLog } from '../log.ts';
-import { startSandboxApi } from '../sandbox-api.ts';
-import { startNats, type TestServer } from '../servers.ts';
-import { until } from '../wait.ts';
+import { createTestLog } from '../support/log.ts';
+import { startSandboxApi } from '../support/sandbox-api.ts';
+import { startNats, type TestServer } from '../support/servers.ts';
+import { until } from '../support/wait.ts';
 
 const engine: WatchedEngine = {
   name: 'example',

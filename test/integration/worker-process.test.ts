@@ -4,11 +4,11 @@ import { type TestContext, test } from 'node:test';
 import { connectBus } from '../../libs/bus/bus.ts';
 import { allDecisionsFilter } from '../../libs/bus/subjects.ts';
 import { event, parts } from '../contract/bus-setup.ts';
-import { reply, startScriptedApi } from '../kube-api.ts';
-import { createTestLog } from '../log.ts';
-import { startNats, startRedis, type TestServer } from '../servers.ts';
-import { type ServiceProcess, startService } from '../service-process.ts';
-import { until } from '../wait.ts';
+import { reply, startScriptedApi } from '../support/kube-api.ts';
+import { createTestLog } from '../support/log.ts';
+import { startNats, startRedis, type TestServer } from '../support/servers.ts';
+import { type ServiceProcess, startService } from '../support/service-process.ts';
+import { until } from '../support/wait.ts';
 
 /**
  * The worker as Kubernetes sees it: what it answers to probes, and how it ends. The API knows one cluster, which

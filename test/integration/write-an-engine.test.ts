@@ -7,11 +7,11 @@ import { kill } from 'node:process';
 import { after, test } from 'node:test';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programVariables } from '../../services/cli/toolchain/programs.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 
-/** A newcomer reads docs/write-an-engine.md in a fresh copy of the project, and does all it says, word by word. */
+/** A newcomer reads docs/development/write-an-engine.md in a fresh copy of the project, and does all it says, word by word. */
 
-const page = await readFile('docs/write-an-engine.md', 'utf8');
+const page = await readFile('docs/development/write-an-engine.md', 'utf8');
 const folder = await mkdtemp(join(tmpdir(), 'quorate-newcomer-'));
 const programs = await ensurePrograms(
   ['natsServer', 'redisServer', 'bwrap', 'kubectl', 'helm'],

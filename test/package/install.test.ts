@@ -7,7 +7,7 @@ import { delimiter, join, resolve } from 'node:path';
 import { after, describe, type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
 import { version } from '../../libs/service/version.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 
 /** Quorate as people install it: into an empty folder, on a machine whose Node is 20. */
 
@@ -142,7 +142,9 @@ describe('an installation', { concurrency: 2 }, () => {
     );
 
     const [, engine = ''] =
-      /```js\n([^`]*(?:`[^`]+`[^`]*)*?)```/.exec(readFileSync('docs/outside-engines.md', 'utf8')) ?? [];
+      /```js\n([^`]*(?:`[^`]+`[^`]*)*?)```/.exec(
+        readFileSync('docs/development/outside-engines.md', 'utf8'),
+      ) ?? [];
     writeFileSync(join(user.folder, 'idler.mjs'), engine);
     assert.match(await typed('QUORATE_ENGINES=./idler.mjs quorate new idler'), /^kind: Idler$/m);
     const program = `import { version } from 'quorate';

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { architecture } from '../../deploy/image/oci.ts';
 import { version } from '../../libs/service/version.ts';
-import { helm } from '../chart.ts';
-import { freshFolder } from '../command.ts';
+import { helm } from '../support/chart.ts';
+import { freshFolder } from '../support/command.ts';
 
 test('npm run release writes the package, the chart, the manifests, the image and its SBOM, all of one version', async (t) => {
   const cwd = join(freshFolder(t), 'release');

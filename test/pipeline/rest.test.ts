@@ -4,9 +4,9 @@ import { workerSettings } from '../../services/worker/settings.ts';
 import { clusterOf, createClusters } from '../bench/load/clusters.ts';
 import { measureDelays } from '../bench/load/delay.ts';
 import { measurePasses } from '../bench/load/passes.ts';
-import { sumOf } from '../metrics.ts';
-import { redisCommand } from '../servers.ts';
-import { until } from '../wait.ts';
+import { sumOf } from '../support/metrics.ts';
+import { redisCommand } from '../support/servers.ts';
+import { until } from '../support/wait.ts';
 import { toy, toyType } from './engine/resource.ts';
 import { openStand } from './open-stand.ts';
 

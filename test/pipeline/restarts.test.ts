@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { sumOf } from '../metrics.ts';
-import { until } from '../wait.ts';
+import { sumOf } from '../support/metrics.ts';
+import { until } from '../support/wait.ts';
 import { chore, choreType, configMapType, toy, toyType } from './engine/resource.ts';
 import { openStand } from './open-stand.ts';
 import type { Work } from './processes/members.ts';

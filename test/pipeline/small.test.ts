@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { connectBus } from '../../libs/bus/bus.ts';
 import type { ReadMessage } from '../../libs/bus/read.ts';
-import type { Engine } from '../../libs/engine/contract.ts';
-import { readDecision } from '../../libs/engine/decision.ts';
-import { replay } from '../../libs/engine/replay.ts';
+import type { Engine } from '../../libs/reconciler/contract.ts';
+import { readDecision } from '../../libs/reconciler/decision.ts';
+import { replay } from '../../libs/reconciler/replay.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { createClusters } from '../bench/load/clusters.ts';
-import { createTestLog } from '../log.ts';
+import { createTestLog } from '../support/log.ts';
 import { toyEngine } from './engine/engine.ts';
 import { type Stand, startStand } from './stand.ts';
 

@@ -4,9 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { connectKube } from '../../libs/kube/client.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { connectTasks, type Tasks } from '../../libs/queue/tasks.ts';
+import { compileCache } from '../../libs/service/cache.ts';
 import { createLog } from '../../libs/service/log.ts';
 import { allocatorSettings, nodeOptionsOf } from '../../libs/service/runtime.ts';
-import { compileCache } from '../../services/cli/cache.ts';
 import {
   type ManagedProcess,
   manageProcess,
@@ -16,10 +16,10 @@ import { freePort } from '../../services/cli/processes/servers.ts';
 import { startStack } from '../../services/cli/processes/stack.ts';
 import { runFolder } from '../../services/cli/run-folder.ts';
 import type { ProgramPaths } from '../../services/cli/toolchain/programs.ts';
-import { bound } from '../child.ts';
 import { createKubectl } from '../e2e/bench/kubectl.ts';
-import { readMetrics, sumOf } from '../metrics.ts';
-import { until } from '../wait.ts';
+import { bound } from '../support/child.ts';
+import { readMetrics, sumOf } from '../support/metrics.ts';
+import { until } from '../support/wait.ts';
 import type { Part } from './processes/members.ts';
 
 /** A whole Quorate with the smallest engine, each part a process of its own, and members that somebody plays. */

@@ -3,9 +3,9 @@ import { isError, messageOf } from '../../libs/errors/catalogue.ts';
 import { connectKube } from '../../libs/kube/client.ts';
 import { type KubeObject, labels } from '../../libs/kube/object.ts';
 import { watchObjects } from '../../libs/kube/watch.ts';
-import { createTestLog } from '../log.ts';
-import { createRandom, type Random } from '../random.ts';
-import { until } from '../wait.ts';
+import { createTestLog } from '../support/log.ts';
+import { createRandom, type Random } from '../support/random.ts';
+import { until } from '../support/wait.ts';
 import { configMapType, toy, toyType } from './engine/resource.ts';
 import type { Stand } from './stand.ts';
 

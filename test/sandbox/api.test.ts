@@ -12,8 +12,8 @@ import { createStore } from '../../libs/sandbox/memory.ts';
 import type { NodeFaults } from '../../libs/sandbox/node-faults.ts';
 import type { Runtime } from '../../libs/sandbox/runtime.ts';
 import { type SandboxApi, startApi } from '../../libs/sandbox/server.ts';
-import { createTestLog } from '../log.ts';
-import { until } from '../wait.ts';
+import { createTestLog } from '../support/log.ts';
+import { until } from '../support/wait.ts';
 
 /** Real kubectl against the sandbox's API, with a store of its own and a node that only echoes. */
 

@@ -7,8 +7,8 @@ import { after, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 import type { SandboxApi } from '../../libs/sandbox/server.ts';
 import { unpackProgram } from '../../services/cli/toolchain/carried.ts';
-import { createTestLog } from '../log.ts';
-import { startSandboxApi } from '../sandbox-api.ts';
+import { createTestLog } from '../support/log.ts';
+import { startSandboxApi } from '../support/sandbox-api.ts';
 
 /** `kind: List` against the sandbox's API: kubectl checks the items itself, by /openapi/v2. */
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { servers } from '../../libs/engines/etcd/servers.ts';
+import { servers } from '../../libs/engines/etcd/sandbox-programs.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
 import { startClaims } from '../../libs/sandbox/controllers/claims.ts';
 import { startEndpoints } from '../../libs/sandbox/controllers/endpoints.ts';
@@ -14,7 +14,7 @@ import { type ContainerStatus, type PodStatus, podStatusOf } from '../../libs/sa
 import type { Store, StoreChange } from '../../libs/sandbox/store.ts';
 import { createLog } from '../../libs/service/log.ts';
 import { installedImages } from '../../services/cli/toolchain/images.ts';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-node-'));
 let store: Store;

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
-import { until } from '../wait.ts';
+import { until } from '../support/wait.ts';
 
 const entry = join(import.meta.dirname, '../../libs/sandbox/main.ts');
 

@@ -20,7 +20,7 @@ image:
 # Redis.
 kubeId: local
 
-# The Kubernetes clusters that are looked after: this one, and more of them (docs/kubes.md).
+# The Kubernetes clusters that are looked after: this one, and more of them (docs/operations/multi-cluster.md).
 kubes:
   # Whether Secrets in the release's namespace register more; the services may then read the Secrets
   # there.
@@ -36,15 +36,15 @@ kubes:
 namespaces: []
 
 # Which clusters are looked after if `namespaces` is empty: `all`, or only those that are `annotated`
-# for it. Releases for single namespaces leave these alone. docs/install.md names the annotation.
+# for it. Releases for single namespaces leave these alone. docs/operations/install.md names the annotation.
 clusterWide: all
 
 # Any other than `main` makes a second release, e.g. of the next version, for the clusters that name
-# it in their label `quorate.io/channel` (docs/upgrade.md).
+# it in their label `quorate.io/channel` (docs/operations/upgrade.md).
 channel: main
 
 # Engines of your own that the image has, as `[{package: …, group: …, plural: …}]`: the package, and
-# the resource that the services get rights for (docs/outside-engines.md).
+# the resource that the services get rights for (docs/development/outside-engines.md).
 engines: []
 
 # How much the services log; `info` is quiet while all is well.
@@ -72,7 +72,7 @@ operator:
       memory: 768Mi
 
 # A second operator on another node, which takes over when the main pods fail
-# (docs/high-availability.md). It has the resources of `operator`, `nats` and `redis`.
+# (docs/operations/high-availability.md). It has the resources of `operator`, `nats` and `redis`.
 standby:
   # Whether to run it. The size `replicated` with a NATS and a Redis of yours has none.
   enabled: true
@@ -143,7 +143,7 @@ observer:
       cpu: "1"
       memory: 512Mi
 
-# The console as a service, for all who have a token of Kubernetes (docs/console.md).
+# The console as a service, for all who have a token of Kubernetes (docs/operations/console.md).
 console:
   # Whether to run it. Only then it has any rights.
   enabled: false
@@ -296,7 +296,7 @@ networkPolicies:
     - 443
     - 6443
 
-# What clusters ask for and use (docs/usage.md).
+# What clusters ask for and use (docs/operations/usage.md).
 usage:
   # How often a sample is taken; 0: never.
   everyMinutes: 15

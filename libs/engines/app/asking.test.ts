@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Plan } from '../../engine/contract.ts';
 import { QuorateError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { anyProgram } from '../../members/simulate/any-program.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
+import { anyProgram } from '../../members/simulator/any-program.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import type { Plan } from '../../reconciler/contract.ts';
 import { engine } from './index.ts';
 import { appResource, appSpec } from './resource.ts';
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Example } from '../../engine/example.ts';
+import type { Example } from '../../reconciler/example.ts';
 
 /** The web servers of the StatefulSet in Kubernetes' documentation. */
 export const example: Example = {

@@ -1,15 +1,15 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Engine, StepAction } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { anyProgram } from '../../members/simulate/any-program.ts';
-import { type Likeness, simulatedNode } from '../../members/simulate/node.ts';
-import { type Stories, tellStories } from '../../members/testing/histories.ts';
+import { anyProgram } from '../../members/simulator/any-program.ts';
+import { type Likeness, simulatedNode } from '../../members/simulator/node.ts';
+import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { type Stories, tellStories } from '../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
-import { runsAsAsked } from '../../members/testing/stories.ts';
+import type { Engine, StepAction } from '../../reconciler/contract.ts';
+import { claimsInTheWay } from './backup/restore.ts';
 import { engine } from './index.ts';
 import { type AppSpec, appSpec } from './resource.ts';
-import { claimsInTheWay } from './restore.ts';
 import { appRules } from './rules.ts';
 
 const stories: Stories<AppSpec> = {

@@ -1,15 +1,15 @@
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import type { Facts } from '../../members/facts/facts.ts';
-import { aheadOf, type FamiliarLikeness } from '../../members/simulate/ahead.ts';
+import { aheadOf, type FamiliarLikeness } from '../../members/simulator/forecast.ts';
 import { sharedSteps } from '../../members/steps/table.ts';
-import { observeApp } from './ask.ts';
-import { copying } from './copying.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { copying } from './backup/index.ts';
+import { observeApp } from './client/exec.ts';
 import { example } from './example.ts';
+import type { AppSaid } from './facts.ts';
 import { planner } from './planner.ts';
 import type { AppSpec } from './resource.ts';
 import { appRules } from './rules.ts';
-import type { AppSaid } from './said.ts';
 
 /** Any program: it starts, is ready, stays what it is and may leave. */
 const anything: FamiliarLikeness<AppSaid> = {

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
-import { ownKind } from '../../members/own-kind.ts';
-import { podSpec } from '../../members/pod-spec.ts';
-import { paused, preset, storage } from '../../members/spec.ts';
+import { paused, preset, storage } from '../../members/spec/fields.ts';
+import { podSpec } from '../../members/spec/pod.ts';
+import { ownKind } from '../../members/spec/resource.ts';
 
 /** The App resource: any ordered set of pods. */
 

@@ -1,8 +1,8 @@
 import type { Rules, Template } from '../../members/rules.ts';
-import { claimFor, ownPaths } from '../../members/spec.ts';
+import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import { restoreCommand } from './backup/restore.ts';
+import type { AppSaid } from './facts.ts';
 import { type AppSpec, appResource, mostMembers } from './resource.ts';
-import { restoreCommand } from './restore.ts';
-import type { AppSaid } from './said.ts';
 
 /** What has to be known of an ordered set of pods: nothing but what its spec says. */
 export const appRules: Rules<AppSpec, AppSaid> = {

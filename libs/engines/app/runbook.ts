@@ -1,4 +1,5 @@
 import type { Facts } from '../../members/facts/facts.ts';
+import { standing } from '../../members/objects/ensure.ts';
 import { planBy } from '../../members/plan.ts';
 import {
   badName,
@@ -6,21 +7,27 @@ import {
   originDamaged,
   paused,
   predecessorLeft,
-} from '../../members/situations/birth.ts';
-import { correcting, renewing, starting, stopping, waiting, well } from '../../members/situations/order.ts';
+} from '../../members/situations/bootstrap.ts';
+import {
+  correcting,
+  renewing,
+  starting,
+  stopping,
+  waiting,
+  well,
+} from '../../members/situations/ordered-set.ts';
 import {
   claimMissing,
   imageCorrected,
   podFinished,
   specCorrected,
-} from '../../members/situations/unstarted.ts';
-import { standing } from '../../members/standing.ts';
+} from '../../members/situations/pod-repair.ts';
 import { owned, type Situation } from '../../members/world.ts';
-import { askedFirst, notAsked, staying, takenAway, type World } from './leaving.ts';
+import { claimsInTheWay, noting } from './backup/restore.ts';
+import type { AppSaid } from './facts.ts';
 import type { AppSpec } from './resource.ts';
-import { claimsInTheWay, noting } from './restore.ts';
 import { appRules } from './rules.ts';
-import type { AppSaid } from './said.ts';
+import { askedFirst, notAsked, staying, takenAway, type World } from './situations/leave.ts';
 
 /** A role may change at any time, and only the members know: they are asked again after so long, in milliseconds. */
 const askRolesMs = 30_000;

@@ -1,18 +1,18 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { controllerOf, labels, resourceTypes } from '../../kube/object.ts';
-import { type Disk, type SimulatedNode, simulatedNode } from '../../members/simulate/node.ts';
+import { type Disk, type SimulatedNode, simulatedNode } from '../../members/simulator/node.ts';
 import { announced } from '../../members/situations/tls.ts';
-import { tellStories } from '../../members/testing/histories.ts';
-import { runsAsAsked } from '../../members/testing/stories.ts';
+import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { tellStories } from '../../members/testing/random-histories.ts';
 import { putSecrets, usersChanged } from '../../members/testing/users.ts';
-import { onlyTls } from '../../members/tls-modes.ts';
+import { onlyTls } from '../../members/tls/modes.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { cassandraBy } from './index.ts';
-import { cassandraLikeness } from './likeness.ts';
 import { app, type CassandraSpec, cassandraSpec } from './resource.ts';
 import { cassandraRules } from './rules.ts';
+import { cassandraLikeness } from './simulator/simulator.ts';
 import { modeIn } from './tls.ts';
 
 const racks = ['a', 'b', 'c'].map((name) => ({ name, nodeSelector: { zone: name } }));

@@ -1,17 +1,17 @@
-import type { Answer, Engine } from '../../engine/contract.ts';
 import { type AskLoader, askLoader, observeLoaders } from '../../members/backup/observe.ts';
-import { engineFor } from '../../members/engine.ts';
+import { engineFor } from '../../members/define-engine.ts';
 import type { Facts } from '../../members/facts/facts.ts';
-import { aheadOf } from '../../members/simulate/ahead.ts';
-import { type Connect, connectCassandra } from './client.ts';
-import { copying } from './copying.ts';
+import { aheadOf } from '../../members/simulator/forecast.ts';
+import type { Answer, Engine } from '../../reconciler/contract.ts';
+import { copying } from './backup/index.ts';
+import { type Connect, connectCassandra } from './client/client.ts';
 import { example } from './example.ts';
-import { cassandraLikeness } from './likeness.ts';
+import type { MemberFact } from './facts.ts';
 import { planner } from './planner.ts';
 import type { CassandraSpec } from './resource.ts';
 import { cassandraRules } from './rules.ts';
-import type { MemberFact } from './said.ts';
-import { cassandraSteps } from './steps.ts';
+import { cassandraLikeness } from './simulator/simulator.ts';
+import { cassandraSteps } from './steps/index.ts';
 
 /** The engine on members that are reached this way; in simulated worlds they are a likeness of Cassandra. */
 export const cassandraBy = (

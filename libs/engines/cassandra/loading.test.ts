@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine, Plan } from '../../engine/contract.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { originAnnotation } from '../../members/backup/origin.ts';
-import { notesAnnotation } from '../../members/notes.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { notesAnnotation } from '../../members/state.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine, Plan } from '../../reconciler/contract.ts';
 import { cassandraBy } from './index.ts';
-import { cassandraLikeness } from './likeness.ts';
 import { cassandraResource, cassandraSpec } from './resource.ts';
+import { cassandraLikeness } from './simulator/simulator.ts';
 
 /** A cluster that begins with a backup, until its pod is at work that brings that in. */
 async function begin() {

@@ -1,7 +1,7 @@
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { type Survives, servingWithout } from '../../members/nodes/survival.ts';
 import { wantedNames } from '../../members/world.ts';
-import type { World } from './ring.ts';
+import type { World } from './topology.ts';
 
 /** What Cassandra needs when a node is lost, for clients that write with QUORUM. Pure. */
 

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine, Plan } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { storyWith } from '../../members/testing/story.ts';
-import type { Connect } from './client.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine, Plan } from '../../reconciler/contract.ts';
+import type { Connect } from './client/client.ts';
+import type { MemberFact } from './facts.ts';
 import { cassandraBy } from './index.ts';
-import { cassandraLikeness } from './likeness.ts';
 import { cassandraSpec } from './resource.ts';
-import type { MemberFact } from './said.ts';
+import { cassandraLikeness } from './simulator/simulator.ts';
 
 const dayMs = 24 * 3_600_000;
 

@@ -1,13 +1,13 @@
+import { passwordSecretName, withoutPassword } from '../../members/auth/password.ts';
 import { memberHost } from '../../members/names.ts';
-import { passwordSecretName, withoutPassword } from '../../members/password.ts';
 import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { claimFor, ownPaths } from '../../members/spec.ts';
+import { claimFor, ownPaths } from '../../members/spec/fields.ts';
 import { versions } from '../versions.ts';
 import { agent } from './backup/agent.ts';
-import { begin, dataFolder, ports, tlsFolder } from './begin.ts';
+import { configText } from './config.ts';
+import type { CassandraSaid } from './facts.ts';
+import { begin, dataFolder, ports, tlsFolder } from './pod/start.ts';
 import { app, type CassandraSpec, cassandraResource, mostMembers } from './resource.ts';
-import type { CassandraSaid } from './said.ts';
-import { configText } from './settings.ts';
 
 /** The numbers of the members that it is to find. Where its own is among them, it begins the cluster. */
 export type Start =

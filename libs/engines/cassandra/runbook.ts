@@ -1,5 +1,6 @@
+import { neededOf } from '../../members/facts/serving.ts';
+import { standing } from '../../members/objects/ensure.ts';
 import { planBy } from '../../members/plan.ts';
-import { neededOf } from '../../members/serving.ts';
 import {
   badName,
   dataFound,
@@ -7,16 +8,12 @@ import {
   originDamaged,
   paused,
   predecessorLeft,
-} from '../../members/situations/birth.ts';
+} from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected, configTaken } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
-import { loaderLeft, loadingInto } from '../../members/situations/loading.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
-import { renewing, waiting } from '../../members/situations/order.ts';
+import { renewing, waiting } from '../../members/situations/ordered-set.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { replacing } from '../../members/situations/replacing.ts';
-import { announced } from '../../members/situations/tls.ts';
 import {
   claimMissing,
   diskGone,
@@ -24,17 +21,18 @@ import {
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../members/situations/unstarted.ts';
-import { forming, versionProven } from '../../members/situations/voting.ts';
-import { standing } from '../../members/standing.ts';
-import { statusOf } from '../../members/status.ts';
+} from '../../members/situations/pod-repair.ts';
+import { forming, versionProven } from '../../members/situations/quorum.ts';
+import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
+import { replacing } from '../../members/situations/restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+import { announced } from '../../members/situations/tls.ts';
+import { statusOf } from '../../members/status/status.ts';
 import { type Situation, wantedNames } from '../../members/world.ts';
+import type { CassandraSaid } from './facts.ts';
 import { survives, whyIrreplaceable } from './nodes.ts';
 import type { CassandraSpec } from './resource.ts';
-import { numbersIn, ringOf, type World } from './ring.ts';
 import { cassandraRules } from './rules.ts';
-import type { CassandraSaid } from './said.ts';
-import { guarding, passwordSet, usersChanged } from './situations/access.ts';
 import { cleaningUp } from './situations/cleanups.ts';
 import {
   allLost,
@@ -43,10 +41,12 @@ import {
   placeGivenUp,
   placeTaken,
   returning,
-} from './situations/losses.ts';
-import { growing, joining, leaving, left, ringNoted } from './situations/members.ts';
+} from './situations/recovery.ts';
 import { repaired, repairing, wellUntilRepair } from './situations/repairs.ts';
+import { growing, joining, leaving, left, ringNoted } from './situations/scaling.ts';
+import { guarding, passwordSet, usersChanged } from './situations/users.ts';
 import { withTls } from './tls.ts';
+import { numbersIn, ringOf, type World } from './topology.ts';
 
 /** How a cluster of Cassandra is operated. One member changes the ring at a time, and none does while another one is away. */
 

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../engine/contract.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { storyWith } from '../../members/testing/story.ts';
-import { assertInTime, assertReturnsWithTls } from '../../members/testing/turning.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { cassandraBy } from './index.ts';
-import { cassandraLikeness } from './likeness.ts';
 import { cassandraSpec } from './resource.ts';
+import { cassandraLikeness } from './simulator/simulator.ts';
 
 async function storyOf(given: object) {
   const likeness = cassandraLikeness(() => node.disks());

@@ -1,9 +1,9 @@
-import { turnTls } from '../../members/tls.ts';
-import { modeInTime, onlyTls, tlsIn } from '../../members/tls-modes.ts';
+import { turnTls } from '../../members/tls/certificates.ts';
+import { modeInTime, onlyTls, tlsIn } from '../../members/tls/modes.ts';
 import type { World } from '../../members/world.ts';
-import { tlsFolder, tlsPair } from './begin.ts';
+import type { CassandraSaid } from './facts.ts';
+import { tlsFolder, tlsPair } from './pod/start.ts';
 import type { CassandraSpec } from './resource.ts';
-import type { CassandraSaid } from './said.ts';
 
 /**
  * How members come to speak TLS while they serve, and cease to. They have four modes of it, and restart for each: without TLS; they hear

@@ -1,5 +1,5 @@
-import type { Cause } from '../../members/causes.ts';
 import type { PodFact } from '../../members/facts/facts.ts';
+import type { Cause } from '../../members/status/degraded.ts';
 import { hasHiddenQuota, mostInUse, notShrunk, safeFrom } from './database.ts';
 import type { World } from './world.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Plan } from '../../engine/contract.ts';
 import type { Hindrance } from '../../members/facts/facts.ts';
+import type { Plan } from '../../reconciler/contract.ts';
 import type { EtcdAlarm } from './client/messages.ts';
 import { idOf, planFor, type Sketch, stepsOf, type WorldSketch, well } from './testing/world.ts';
 

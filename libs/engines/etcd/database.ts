@@ -1,5 +1,5 @@
-import { differingFields } from '../../members/spec-applied.ts';
-import { compareVersions } from '../../members/versions.ts';
+import { compareVersions } from '../../members/spec/versions.ts';
+import { differingFields } from '../../members/status/spec-applied.ts';
 import type { World } from './world.ts';
 
 /**

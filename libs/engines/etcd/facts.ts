@@ -1,6 +1,6 @@
-import type { Behind } from '../../engine/behind.ts';
-import type { Answer } from '../../engine/contract.ts';
 import type { Facts, PodFact } from '../../members/facts/facts.ts';
+import type { Answer } from '../../reconciler/contract.ts';
+import type { Behind } from '../../reconciler/lag.ts';
 import type { EtcdAlarm, EtcdMember } from './client/messages.ts';
 import type { DatabaseFile } from './database.ts';
 

@@ -1,22 +1,22 @@
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { lookAt } from '../../members/look.ts';
+import { observe, type Questions } from '../../members/facts/observe.ts';
+import { lookAt } from '../../members/facts/poll.ts';
 import { addressOf, type ClusterName, memberHost, memberNumber } from '../../members/names.ts';
-import { observe, type Questions } from '../../members/observe.ts';
-import { type ReadSecret, readCertificates, secretReader } from '../../members/read-certificates.ts';
-import { aheadOf } from '../../members/simulate/ahead.ts';
-import { type CertificateFiles, clientFiles } from '../../members/tls.ts';
-import { askMember } from './ask.ts';
+import { aheadOf } from '../../members/simulator/forecast.ts';
+import { type CertificateFiles, clientFiles } from '../../members/tls/certificates.ts';
+import { type ReadSecret, readCertificates, secretReader } from '../../members/tls/read.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { copying } from './backup/index.ts';
 import { type ClientTls, type Connect, connectEtcd } from './client/client.ts';
-import { copying } from './copying.ts';
+import { askMember } from './client/facts.ts';
 import { example } from './example.ts';
 import type { EtcdFacts, MemberFact } from './facts.ts';
 import { clientPort } from './names.ts';
 import { planner } from './planner.ts';
 import { type EtcdSpec, etcdSpec } from './resource.ts';
 import { etcdRules } from './rules.ts';
-import { etcdLikeness } from './simulate/likeness.ts';
-import { etcdSteps } from './steps.ts';
+import { etcdLikeness } from './simulator/simulator.ts';
+import { etcdSteps } from './steps/index.ts';
 import { filesOf, tlsAsked } from './tls.ts';
 
 /** The engine on members that are reached this way; in simulated worlds they are a likeness of etcd. */

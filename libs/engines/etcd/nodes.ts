@@ -4,7 +4,7 @@ import type { Survives } from '../../members/nodes/survival.ts';
 import type { Decided } from '../../members/world.ts';
 import { removal } from './situations/members.ts';
 import { moveLeader } from './steps/plan.ts';
-import { quorumOf } from './view.ts';
+import { quorumOf } from './topology.ts';
 import type { QuorateWorld, Situation, World } from './world.ts';
 
 /** What etcd needs when a node is lost or drained. Pure. */

@@ -1,5 +1,5 @@
 import { plannerFor } from '../../members/planner.ts';
-import { margin } from './margin.ts';
+import { margin } from './fault-tolerance.ts';
 import { etcdRules } from './rules.ts';
 import { plan } from './runbook.ts';
 

@@ -1,4 +1,4 @@
-import { type Member, type Membership, quorumOf } from './view.ts';
+import { type Member, type Membership, quorumOf } from './topology.ts';
 
 /**
  * The arithmetic that guards every membership change (raft: a majority of voters must agree; etcd's runtime

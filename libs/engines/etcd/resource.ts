@@ -1,16 +1,16 @@
 import { z } from 'zod';
-import type { ResourceDefinition } from '../../engine/contract.ts';
-import { observedStatus } from '../../engine/status.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
 import { clusterBackup } from '../../members/backup/spec.ts';
-import { passedOn, podSpec, variables } from '../../members/pod-spec.ts';
-import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec.ts';
-import { memberStatus } from '../../members/status.ts';
-import { wholeVersion } from '../../members/support.ts';
-import { tls } from '../../members/tls.ts';
+import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec/fields.ts';
+import { passedOn, podSpec, variables } from '../../members/spec/pod.ts';
+import { wholeVersion } from '../../members/spec/version-support.ts';
+import { memberStatus } from '../../members/status/status.ts';
+import { tls } from '../../members/tls/certificates.ts';
+import type { ResourceDefinition } from '../../reconciler/contract.ts';
+import { observedStatus } from '../../reconciler/status.ts';
 import { versions } from '../versions.ts';
-import { checkSettings, conflicts, isForcing } from './settings.ts';
+import { checkSettings, conflicts, isForcing } from './config.ts';
 
 /**
  * The EtcdCluster resource: the API of the archived coreos etcd-operator (`etcd.database.coreos.com/v1beta2`),

@@ -2,9 +2,9 @@ import type { Rules, Template } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import type { MemberFact } from './facts.ts';
 import { clientPort, nameFromPeerUrls, peerPort } from './names.ts';
+import { process, type Start } from './pod/start.ts';
+import { tie } from './replication.ts';
 import { type EtcdSpec, etcdResource, mostMembers } from './resource.ts';
-import { process, type Start } from './start.ts';
-import { tie } from './tie.ts';
 
 /** What has to be known of etcd to make its members. */
 export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {

@@ -1,20 +1,20 @@
+import { withStanding } from '../../members/objects/ensure.ts';
 import { planBy } from '../../members/plan.ts';
-import { withStanding } from '../../members/standing.ts';
 import { alarmCauses } from './alarms.ts';
-import { leastReady } from './budget.ts';
 import { withWayToFull } from './database.ts';
 import type { MemberFact } from './facts.ts';
 import { beforeReplacing, survives, switchover, whyIrreplaceable } from './nodes.ts';
+import { leastReady } from './pdb.ts';
 import type { EtcdSpec } from './resource.ts';
 import { etcdRules } from './rules.ts';
-import { birth } from './situations/birth.ts';
+import { birth } from './situations/bootstrap.ts';
 import { members } from './situations/members.ts';
 import { noQuorum } from './situations/no-quorum.ts';
-import { size } from './situations/size.ts';
+import { size } from './situations/scaling.ts';
 import { versionFirst } from './situations/upgrade.ts';
 import { statusOf } from './status.ts';
 import { withTls } from './tls.ts';
-import { membershipOf } from './view.ts';
+import { membershipOf } from './topology.ts';
 import type { QuorateWorld, Situation, World } from './world.ts';
 
 /** Situations of a cluster whose members a quorum vouches for. */

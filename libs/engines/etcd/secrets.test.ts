@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../engine/contract.ts';
-import { runPass } from '../../engine/pass.ts';
-import { replay } from '../../engine/replay.ts';
-import { everything } from '../../engine/scope.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { resourceTypes } from '../../kube/object.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { runPass } from '../../reconciler/reconcile.ts';
+import { replay } from '../../reconciler/replay.ts';
+import { everything } from '../../reconciler/scope.ts';
 import { engine as etcd } from './index.ts';
 import { etcdResourceType } from './resource.ts';
 

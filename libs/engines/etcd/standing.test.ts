@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Plan } from '../../engine/contract.ts';
-import { budgetShape, disruptionBudget } from '../../members/objects/budget.ts';
+import { budgetShape, disruptionBudget } from '../../members/objects/pdb.ts';
 import type { SetLabels } from '../../members/steps/objects.ts';
+import type { Plan } from '../../reconciler/contract.ts';
 import { etcdRules } from './rules.ts';
 import { planFor, type Sketch, type WorldSketch, well } from './testing/world.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Condition, Plan } from '../../engine/contract.ts';
+import type { Condition, Plan } from '../../reconciler/contract.ts';
 import { etcdStatus } from './resource.ts';
 import { planFor, well } from './testing/world.ts';
 

@@ -1,14 +1,14 @@
-import type { ClusterStatus, Condition } from '../../engine/contract.ts';
 import { clientServiceName } from '../../members/names.ts';
-import { specApplied } from '../../members/spec-applied.ts';
-import { lowestVersion } from '../../members/versions.ts';
+import { lowestVersion } from '../../members/spec/versions.ts';
+import { specApplied } from '../../members/status/spec-applied.ts';
 import type { Decided } from '../../members/world.ts';
+import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
 import { authenticationOn } from './alarms.ts';
 import { clientPort } from './names.ts';
 import { health } from './quorum.ts';
 import type { EtcdSpec } from './resource.ts';
 import { progress, restarting, targetOf } from './situations/upgrade.ts';
-import type { Member } from './view.ts';
+import type { Member } from './topology.ts';
 import type { World } from './world.ts';
 
 /**

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { CertificateFact, CertificatesFact, PodFact } from '../../members/facts/facts.ts';
-import { type MemberTls, ownCertificate } from '../../members/tls.ts';
+import { type MemberTls, ownCertificate } from '../../members/tls/certificates.ts';
 import { type EtcdSpec, etcdResourceType, etcdSpec } from './resource.ts';
 import { clusterOf as simulated } from './testing/cluster.ts';
 import { flagsOf, planFor, stepsOf, type WorldSketch, well } from './testing/world.ts';

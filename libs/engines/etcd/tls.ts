@@ -1,5 +1,5 @@
 import type { PodFact } from '../../members/facts/facts.ts';
-import { hasBegun } from '../../members/notes.ts';
+import { hasBegun } from '../../members/state.ts';
 import {
   type CertificateFiles,
   certificateIn,
@@ -7,7 +7,7 @@ import {
   hasOwnCertificate,
   type MemberTls,
   ownCertificate,
-} from '../../members/tls.ts';
+} from '../../members/tls/certificates.ts';
 import type { EtcdSpec } from './resource.ts';
 import type { World } from './world.ts';
 

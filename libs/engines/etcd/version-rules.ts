@@ -1,8 +1,14 @@
-import type { Blocked } from '../../engine/contract.ts';
-import { seriesOf } from '../../members/support.ts';
-import { compareMinors, compareVersions, lowestVersion, minorOf, partsOf } from '../../members/versions.ts';
+import { seriesOf } from '../../members/spec/version-support.ts';
+import {
+  compareMinors,
+  compareVersions,
+  lowestVersion,
+  minorOf,
+  partsOf,
+} from '../../members/spec/versions.ts';
+import type { Blocked } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
-import type { Member, Membership } from './view.ts';
+import type { Member, Membership } from './topology.ts';
 
 /** In these, members may come to differ after a crash, and nobody notices (etcd blog, 2022, "Data inconsistency"). */
 const isUnsafe = (version: string): boolean =>

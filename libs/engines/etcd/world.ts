@@ -1,7 +1,7 @@
 import type { Situation as AnySituation, World as AnyWorld } from '../../members/world.ts';
 import type { MemberFact } from './facts.ts';
 import type { EtcdSpec } from './resource.ts';
-import type { Membership } from './view.ts';
+import type { Membership } from './topology.ts';
 
 export interface World extends AnyWorld<EtcdSpec, MemberFact> {
   /** As a quorum vouches for it; `undefined` without one. */

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type * as Kafka from '@platformatic/kafka';
-import type { Access } from '../../engine/copying.ts';
-import { ports, tlsPorts } from './begin.ts';
-import { asOurs, connectionFor, type Use } from './connection.ts';
-import { isRefusal } from './refusals.ts';
+import type { Access } from '../../reconciler/backup.ts';
+import { asOurs, connectionFor, type Use } from './client/connection.ts';
+import { isRefusal } from './client/refusals.ts';
+import { ports, tlsPorts } from './pod/start.ts';
 
 /** The brokers of a cluster, for the pods of backups. Those may restart, and partitions may move meanwhile: all is tried again. */
 

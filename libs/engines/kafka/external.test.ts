@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine, StepAction } from '../../engine/contract.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { badName } from '../../members/situations/birth.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { badName } from '../../members/situations/bootstrap.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
 import type { World } from '../../members/world.ts';
+import type { Engine, StepAction } from '../../reconciler/contract.ts';
 import { kafkaBy } from './index.ts';
-import { kafkaLikeness } from './likeness.ts';
-import { externalAddress } from './likeness-listeners.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
+import { externalAddress } from './simulator/listeners.ts';
+import { kafkaLikeness } from './simulator/simulator.ts';
 
 async function storyOf(given: object) {
   const likeness = kafkaLikeness(() => node.disks());

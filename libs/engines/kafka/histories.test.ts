@@ -1,20 +1,20 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Engine, StepAction } from '../../engine/contract.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { externalFact } from '../../members/objects/services.ts';
-import { type Process, type SimulatedNode, simulatedNode } from '../../members/simulate/node.ts';
+import { type Process, type SimulatedNode, simulatedNode } from '../../members/simulator/node.ts';
 import { announced } from '../../members/situations/tls.ts';
-import { tellStories } from '../../members/testing/histories.ts';
-import { runsAsAsked } from '../../members/testing/stories.ts';
+import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { tellStories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
+import type { Engine, StepAction } from '../../reconciler/contract.ts';
 import { kafkaBy } from './index.ts';
-import { kafkaLikeness } from './likeness.ts';
-import { externalAddress, isBroker } from './likeness-listeners.ts';
 import { type KafkaSpec, kafkaResource, kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
-import { votersFor } from './situations/members.ts';
+import { externalAddress, isBroker } from './simulator/listeners.ts';
+import { kafkaLikeness } from './simulator/simulator.ts';
+import { votersFor } from './situations/scaling.ts';
 
 const accesses: KafkaSpec['externalAccess'][] = [
   undefined,

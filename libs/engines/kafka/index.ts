@@ -1,18 +1,18 @@
-import type { Engine, ObserveContext } from '../../engine/contract.ts';
 import { type AskLoader, askLoader, observeLoaders } from '../../members/backup/observe.ts';
-import { engineFor } from '../../members/engine.ts';
-import { answer } from '../../members/observe.ts';
-import { aheadOf } from '../../members/simulate/ahead.ts';
-import { type Connect, connectKafka } from './client.ts';
-import { copying } from './copying.ts';
+import { engineFor } from '../../members/define-engine.ts';
+import { answer } from '../../members/facts/observe.ts';
+import { aheadOf } from '../../members/simulator/forecast.ts';
+import type { Engine, ObserveContext } from '../../reconciler/contract.ts';
+import { copying } from './backup/index.ts';
+import { type Connect, connectKafka } from './client/client.ts';
 import { example } from './example.ts';
-import { kafkaLikeness } from './likeness.ts';
-import { overviewOf } from './overview.ts';
+import type { KafkaFacts } from './facts.ts';
 import { planner } from './planner.ts';
 import { type KafkaSpec, kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
-import type { KafkaFacts } from './said.ts';
-import { kafkaSteps } from './steps.ts';
+import { kafkaLikeness } from './simulator/simulator.ts';
+import { kafkaSteps } from './steps/index.ts';
+import { overviewOf } from './topology.ts';
 
 /** How long a broker may take to tell of topics, in milliseconds. */
 const answerTimeoutMs = 5000;

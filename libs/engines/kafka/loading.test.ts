@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { formatOrigin, originAnnotation } from '../../members/backup/origin.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { kafkaBy } from './index.ts';
-import { kafkaLikeness } from './likeness.ts';
 import { kafkaResource, kafkaSpec } from './resource.ts';
+import { kafkaLikeness } from './simulator/simulator.ts';
 
 const origin = formatOrigin({
   ...{ to: { s3: { bucket: 'backups' } }, folder: 'monday', isEncrypted: false },

@@ -1,6 +1,6 @@
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { majorityServes, type Survives } from '../../members/nodes/survival.ts';
-import { nameIn, numberIn, type Overview, type World } from './overview.ts';
+import { nameIn, numberIn, type Overview, type World } from './topology.ts';
 
 /** What Kafka needs when a node is lost. A broker moves the leadership of its partitions itself when it is evicted. Pure. */
 

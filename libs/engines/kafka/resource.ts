@@ -1,14 +1,22 @@
 import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
-import { duration } from '../../members/duration.ts';
-import { checkExternalAccess, externalAccess } from '../../members/external-access.ts';
-import { ownKind } from '../../members/own-kind.ts';
-import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, quantity, replaceAfter, repository, storage } from '../../members/spec.ts';
-import { wholeVersion } from '../../members/support.ts';
-import { tls } from '../../members/tls.ts';
+import { duration } from '../../members/spec/duration.ts';
+import { checkExternalAccess, externalAccess } from '../../members/spec/external-access.ts';
+import {
+  password,
+  paused,
+  preset,
+  quantity,
+  replaceAfter,
+  repository,
+  storage,
+} from '../../members/spec/fields.ts';
+import { podSpec } from '../../members/spec/pod.ts';
+import { ownKind } from '../../members/spec/resource.ts';
+import { wholeVersion } from '../../members/spec/version-support.ts';
+import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
-import { checkSettings, checkTlsSettings } from './settings.ts';
+import { checkSettings, checkTlsSettings } from './config.ts';
 import { checkTopics, topics } from './topics.ts';
 import { app, checkUsers, users } from './users.ts';
 

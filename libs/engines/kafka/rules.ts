@@ -1,21 +1,21 @@
 import { createHash } from 'node:crypto';
+import { majorityOf } from '../../members/facts/serving.ts';
 import { memberHost } from '../../members/names.ts';
-import type { PodSpec } from '../../members/pod-spec.ts';
-import { readinessBy } from '../../members/probe.ts';
+import { readinessBy } from '../../members/objects/probe.ts';
 import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { majorityOf } from '../../members/serving.ts';
-import { claimFor, ownPaths } from '../../members/spec.ts';
-import { withoutVoters } from '../../members/told-voters.ts';
+import { withoutVoters } from '../../members/scripts/voters.ts';
+import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import type { PodSpec } from '../../members/spec/pod.ts';
 import { versions } from '../versions.ts';
-import { beginWith, dataFolder, externalPort, ports, tlsFolder, tlsPorts } from './begin.ts';
+import { configText } from './config.ts';
+import type { KafkaSaid } from './facts.ts';
+import { beginWith, dataFolder, externalPort, ports, tlsFolder, tlsPorts } from './pod/start.ts';
+import { tie } from './replication.ts';
 import { groups, type KafkaSpec, kafkaResource, mostMembers } from './resource.ts';
-import type { KafkaSaid } from './said.ts';
-import { configText } from './settings.ts';
-import { tie } from './tie.ts';
 import { listeningWith, portsOf } from './tls.ts';
 import { app } from './users.ts';
 import { usersOption, usersPort } from './users-listener.ts';
-import { takenBy } from './users-turn.ts';
+import { takenBy } from './users-migration.ts';
 
 /** The numbers of the members that it is to find: controllers. Where its own is among them, it begins the cluster with them. */
 export type Start = number[];

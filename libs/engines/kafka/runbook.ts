@@ -1,5 +1,7 @@
+import { majorityOf, servesIn } from '../../members/facts/serving.ts';
+import { type Least, withStanding } from '../../members/objects/ensure.ts';
 import { planBy } from '../../members/plan.ts';
-import { majorityOf, servesIn } from '../../members/serving.ts';
+import { toldWhoVotes } from '../../members/scripts/voters.ts';
 import {
   badName,
   dataFound,
@@ -7,16 +9,12 @@ import {
   originDamaged,
   paused,
   predecessorLeft,
-} from '../../members/situations/birth.ts';
+} from '../../members/situations/bootstrap.ts';
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
 import { configCorrected, configTaken } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
-import { loaderLeft, loadingInto } from '../../members/situations/loading.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
-import { waiting } from '../../members/situations/order.ts';
+import { waiting } from '../../members/situations/ordered-set.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { replacing } from '../../members/situations/replacing.ts';
-import { announced } from '../../members/situations/tls.ts';
 import {
   claimMissing,
   diskGone,
@@ -24,18 +22,38 @@ import {
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../members/situations/unstarted.ts';
-import { formingWith, versionProven } from '../../members/situations/voting.ts';
-import { type Least, withStanding } from '../../members/standing.ts';
-import { type Health, statusOf } from '../../members/status.ts';
-import { toldWhoVotes } from '../../members/told-voters.ts';
+} from '../../members/situations/pod-repair.ts';
+import { formingWith, versionProven } from '../../members/situations/quorum.ts';
+import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
+import { replacing } from '../../members/situations/restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+import { announced } from '../../members/situations/tls.ts';
+import { type Health, statusOf } from '../../members/status/status.ts';
 import type { Situation } from '../../members/world.ts';
+import type { KafkaSaid } from './facts.ts';
 import { survives, whyIrreplaceable } from './nodes.ts';
-import { brokersIn, foundersOf, isReadable, overviewOf, type World } from './overview.ts';
 import { groups, type KafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
-import type { KafkaSaid } from './said.ts';
-import { correcting, majorityLost, partitionsLost, returning } from './situations/losses.ts';
+import {
+  movesCancelled,
+  movesPaused,
+  rateChanged,
+  restoringCopies,
+  spreading,
+  throttleEnded,
+  unlessPaused,
+} from './situations/reassignment.ts';
+import { correcting, majorityLost, partitionsLost, returning } from './situations/recovery.ts';
+import {
+  copiesBehind,
+  featuresNoted,
+  featuresRaised,
+  leastInSyncSet,
+  metadataVersionMissing,
+  rolling,
+  versionRefused,
+  well,
+} from './situations/rolling-update.ts';
 import {
   brokersGone,
   electing,
@@ -46,32 +64,14 @@ import {
   votersNoted,
   voteTaken,
   voting,
-} from './situations/members.ts';
-import {
-  movesCancelled,
-  movesPaused,
-  rateChanged,
-  restoringCopies,
-  spreading,
-  throttleEnded,
-  unlessPaused,
-} from './situations/moving.ts';
-import {
-  copiesBehind,
-  featuresNoted,
-  featuresRaised,
-  leastInSyncSet,
-  metadataVersionMissing,
-  rolling,
-  versionRefused,
-  well,
-} from './situations/rolling.ts';
+} from './situations/scaling.ts';
 import { listenersChanging } from './situations/tls.ts';
 import { settingsNoted, topicsChanged } from './situations/topics.ts';
 import { memberStrange, passwordSet, rightsChanged, usersChanged, usersUnread } from './situations/users.ts';
 import { withTls } from './tls.ts';
 import { topicCauses } from './topics.ts';
-import { withUsers } from './users-turn.ts';
+import { brokersIn, foundersOf, isReadable, overviewOf, type World } from './topology.ts';
+import { withUsers } from './users-migration.ts';
 
 /** How a cluster of Kafka is operated. */
 

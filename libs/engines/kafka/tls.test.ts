@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine, Plan } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { entriesOf } from '../../members/password.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { renewals } from '../../members/testing/renewal.ts';
-import { storyWith } from '../../members/testing/story.ts';
-import { assertInTime, assertReturnsWithTls } from '../../members/testing/turning.ts';
+import { entriesOf } from '../../members/auth/password.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { renewals } from '../../members/testing/certificate-renewal.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
+import type { Engine, Plan } from '../../reconciler/contract.ts';
 import { kafkaBy } from './index.ts';
-import { kafkaLikeness } from './likeness.ts';
 import { kafkaSpec } from './resource.ts';
+import { kafkaLikeness } from './simulator/simulator.ts';
 
 async function storyOf(given: object) {
   const likeness = kafkaLikeness(() => node.disks());

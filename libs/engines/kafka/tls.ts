@@ -1,11 +1,11 @@
-import { hasBegun } from '../../members/notes.ts';
 import type { Template } from '../../members/rules.ts';
-import type { MemberTls } from '../../members/tls.ts';
-import { modeOf, modesOf, onlyTls, withTlsMode } from '../../members/tls-modes.ts';
+import { hasBegun } from '../../members/state.ts';
+import type { MemberTls } from '../../members/tls/certificates.ts';
+import { modeOf, modesOf, onlyTls, withTlsMode } from '../../members/tls/modes.ts';
 import type { World } from '../../members/world.ts';
-import { externalPort, ports, tlsFolder, tlsPair, tlsPorts } from './begin.ts';
+import type { KafkaSaid } from './facts.ts';
+import { externalPort, ports, tlsFolder, tlsPair, tlsPorts } from './pod/start.ts';
 import { groups, type KafkaSpec } from './resource.ts';
-import type { KafkaSaid } from './said.ts';
 import { listenerForUsers, noListener, type Taken } from './users-listener.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { Answer } from '../../engine/contract.ts';
-import type { Cause } from '../../members/causes.ts';
-import { refuseSettings } from '../../members/spec.ts';
+import { refuseSettings } from '../../members/spec/fields.ts';
+import type { Cause } from '../../members/status/degraded.ts';
+import type { Answer } from '../../reconciler/contract.ts';
 
 /** `spec.topics`: those that Quorate makes, and keeps as they are asked for. Pure. */
 

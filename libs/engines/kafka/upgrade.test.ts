@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../engine/contract.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { kafkaBy } from './index.ts';
-import { kafkaLikeness } from './likeness.ts';
 import { kafkaSpec } from './resource.ts';
+import { kafkaLikeness } from './simulator/simulator.ts';
 
 async function upgrade(loseAt: 'before' | 'meanwhile') {
   const likeness = kafkaLikeness(() => node.disks());

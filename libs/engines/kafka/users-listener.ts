@@ -1,4 +1,4 @@
-import type { MemberTls } from '../../members/tls.ts';
+import type { MemberTls } from '../../members/tls/certificates.ts';
 import { app, certificateUser } from './users.ts';
 
 /** Where clients come with a password: a listener beside those by which members come to each other with their certificate. */

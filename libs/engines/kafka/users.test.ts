@@ -3,18 +3,18 @@ import { X509Certificate } from 'node:crypto';
 import { test } from 'node:test';
 import * as kafka from '@platformatic/kafka';
 import { authorityOf } from '../../certificates/authority.ts';
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
+import { dataOf, entriesOf } from '../../members/auth/password.ts';
 import { serviceShape } from '../../members/objects/services.ts';
-import { dataOf, entriesOf } from '../../members/password.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { aclOf, rightOf } from './client/users.ts';
 import { kafkaBy } from './index.ts';
-import { kafkaLikeness } from './likeness.ts';
-import type { World } from './overview.ts';
 import { kafkaSpec } from './resource.ts';
+import { kafkaLikeness } from './simulator/simulator.ts';
 import { usersUnread } from './situations/users.ts';
-import { aclOf, rightOf } from './user-requests.ts';
+import type { World } from './topology.ts';
 import { rightsChange } from './users.ts';
 
 function storyOf(given: object) {

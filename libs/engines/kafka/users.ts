@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type AccessFact, checkAccess, usersNamed } from '../../members/access.ts';
+import { type AccessFact, checkAccess, usersNamed } from '../../members/auth/users.ts';
 
 /** `spec.users`: who may come to Kafka, and what each may do there. Pure. */
 

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../engine/contract.ts';
 import { zoneAnnotation } from '../../members/objects/pod.ts';
-import { type Process, simulatedNode } from '../../members/simulate/node.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { type Process, simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { type Partition, partitionsFact } from './facts.ts';
 import { kafkaBy } from './index.ts';
-import { kafkaLikeness } from './likeness.ts';
-import { nextMoves } from './moving.ts';
+import { nextMoves } from './reassignment.ts';
 import { kafkaSpec } from './resource.ts';
-import { type Partition, partitionsFact } from './said.ts';
+import { kafkaLikeness } from './simulator/simulator.ts';
 
 for (const [labels, zone] of [
   [{ 'topology.kubernetes.io/zone': 'south' }, 'south'],

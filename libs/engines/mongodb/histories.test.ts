@@ -1,14 +1,14 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Engine } from '../../engine/contract.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { type Stories, type Story, tellStories } from '../../members/testing/histories.ts';
-import { runsAsAsked } from '../../members/testing/stories.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { type Stories, type Story, tellStories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { mongodbBy } from './index.ts';
-import { type MongodbLikeness, mongodbLikeness } from './likeness.ts';
 import { type MongodbSpec, mongodbSpec } from './resource.ts';
 import { mongodbRules } from './rules.ts';
+import { type MongodbLikeness, mongodbLikeness } from './simulator/simulator.ts';
 
 const versions = ['7.0.34', '8.0.22', '8.0.23'];
 

@@ -1,18 +1,18 @@
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { type Credentials, observeWithCredentials } from '../../members/credentials.ts';
-import { lookAt } from '../../members/look.ts';
-import { answer } from '../../members/observe.ts';
-import { aheadOf } from '../../members/simulate/ahead.ts';
-import { type Connect, connectMongodb } from './client.ts';
-import { copying } from './copying.ts';
+import { type Credentials, observeWithCredentials } from '../../members/auth/credentials.ts';
+import { answer } from '../../members/facts/observe.ts';
+import { lookAt } from '../../members/facts/poll.ts';
+import { aheadOf } from '../../members/simulator/forecast.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { copying } from './backup/index.ts';
+import { type Connect, connectMongodb } from './client/client.ts';
 import { example } from './example.ts';
-import { mongodbLikeness } from './likeness.ts';
+import type { MongodbFacts, MongodbSaid } from './facts.ts';
 import { planner } from './planner.ts';
 import type { MongodbSpec } from './resource.ts';
 import { mongodbRules } from './rules.ts';
-import type { MongodbFacts, MongodbSaid } from './said.ts';
-import { mongodbSteps } from './steps.ts';
+import { mongodbLikeness } from './simulator/simulator.ts';
+import { mongodbSteps } from './steps/index.ts';
 
 /** How long one member may take to answer, in milliseconds; a frozen one costs a pass this much. */
 const answerTimeoutMs = 1500;

@@ -2,8 +2,8 @@ import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replac
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import { majorityServes, type Survives } from '../../members/nodes/survival.ts';
 import type { Situation } from '../../members/world.ts';
-import { electableIn, type World } from './group.ts';
-import { handOver } from './plan-steps.ts';
+import { handOver } from './steps/plan.ts';
+import { electableIn, type World } from './topology.ts';
 
 /** What a replica set needs when a node is lost or drained. Pure. */
 

@@ -1,15 +1,15 @@
+import { passwordSecretName } from '../../members/auth/password.ts';
+import { majorityOf } from '../../members/facts/serving.ts';
 import { memberHost } from '../../members/names.ts';
-import { passwordSecretName } from '../../members/password.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { majorityOf } from '../../members/serving.ts';
-import { claimFor, ownPaths } from '../../members/spec.ts';
+import { claimFor, ownPaths } from '../../members/spec/fields.ts';
 import { versions } from '../versions.ts';
-import { begin, dataFolder, restore, tlsFolder } from './begin.ts';
+import { configText, layoutFlags, withSetting } from './config.ts';
+import type { MongodbSaid } from './facts.ts';
+import { begin, dataFolder, restore, tlsFolder } from './pod/start.ts';
 import { clientPort, setName } from './ports.ts';
+import { tie } from './replication.ts';
 import { type MongodbSpec, mongodbResource, mostMembers } from './resource.ts';
-import type { MongodbSaid } from './said.ts';
-import { configText, layoutFlags, withSetting } from './settings.ts';
-import { tie } from './tie.ts';
 import { canTurn, modeIn } from './tls.ts';
 
 /** What has to be known of MongoDB to make its members. */

@@ -1,36 +1,34 @@
+import { standing } from '../../members/objects/ensure.ts';
 import { planBy } from '../../members/plan.ts';
-import { accessChanged } from '../../members/situations/access.ts';
+import { toldWhoVotes } from '../../members/scripts/voters.ts';
 import {
   badName,
   dataFound,
   originDamaged,
   paused,
   predecessorLeft,
-} from '../../members/situations/birth.ts';
+} from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected, configTaken } from '../../members/situations/config.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
-import { waiting } from '../../members/situations/order.ts';
+import { waiting } from '../../members/situations/ordered-set.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { replacing } from '../../members/situations/replacing.ts';
 import {
   claimMissing,
   imageCorrected,
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../members/situations/unstarted.ts';
-import { correctingDown, returning, versionProven } from '../../members/situations/voting.ts';
-import { standing } from '../../members/standing.ts';
-import { toldWhoVotes } from '../../members/told-voters.ts';
+} from '../../members/situations/pod-repair.ts';
+import { correctingDown, returning, versionProven } from '../../members/situations/quorum.ts';
+import { replacing } from '../../members/situations/restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+import { accessChanged } from '../../members/situations/users.ts';
 import type { Situation } from '../../members/world.ts';
-import { namesIn, see, type World } from './group.ts';
+import type { MongodbSaid } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
-import { placeOf } from './plan-steps.ts';
 import type { MongodbSpec } from './resource.ts';
 import { mongodbRules } from './rules.ts';
-import type { MongodbSaid } from './said.ts';
-import { forming, notBegun } from './situations/forming.ts';
+import { forming, notBegun } from './situations/bootstrap.ts';
 import {
   allApart,
   electing,
@@ -44,9 +42,11 @@ import {
   votersNoted,
   voting,
 } from './situations/membership.ts';
-import { featuresBetween, featuresChanged, rolling, versionRefused } from './situations/rolling.ts';
+import { featuresBetween, featuresChanged, rolling, versionRefused } from './situations/rolling-update.ts';
 import { statusOf } from './status.ts';
+import { placeOf } from './steps/plan.ts';
 import { withTls } from './tls.ts';
+import { namesIn, see, type World } from './topology.ts';
 
 /**
  * How a replica set of MongoDB is operated. Its members elect who leads; who belongs to it is decided here. No write is ever lost

@@ -1,9 +1,9 @@
-import type { ClusterStatus } from '../../engine/contract.ts';
-import { servesIn } from '../../members/serving.ts';
-import { statusFor } from '../../members/status.ts';
-import { lowestVersion } from '../../members/versions.ts';
+import { servesIn } from '../../members/facts/serving.ts';
+import { lowestVersion } from '../../members/spec/versions.ts';
+import { statusFor } from '../../members/status/status.ts';
 import type { Decided } from '../../members/world.ts';
-import { namesIn, type World } from './group.ts';
+import type { ClusterStatus } from '../../reconciler/contract.ts';
+import { namesIn, type World } from './topology.ts';
 
 /** The status of a replica set: it serves while one of its members leads. Pure. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../engine/contract.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { mongodbBy } from './index.ts';
-import { mongodbLikeness } from './likeness.ts';
 import { mongodbSpec } from './resource.ts';
+import { mongodbLikeness } from './simulator/simulator.ts';
 
 /** How long after the Secret has changed members begin to refuse clients without TLS. */
 async function gracePeriodMs(tls: object) {

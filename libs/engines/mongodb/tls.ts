@@ -1,10 +1,10 @@
-import { type MemberTls, memberTls, turnTls } from '../../members/tls.ts';
-import { isKnown, onlyTls } from '../../members/tls-modes.ts';
+import { type MemberTls, memberTls, turnTls } from '../../members/tls/certificates.ts';
+import { isKnown, onlyTls } from '../../members/tls/modes.ts';
 import type { World } from '../../members/world.ts';
-import { tlsFolder, tlsPair } from './begin.ts';
+import { settingsIn, withSetting } from './config.ts';
+import type { MongodbSaid } from './facts.ts';
+import { tlsFolder, tlsPair } from './pod/start.ts';
 import type { MongodbSpec } from './resource.ts';
-import type { MongodbSaid } from './said.ts';
-import { settingsIn, withSetting } from './settings.ts';
 
 /**
  * How members come to speak TLS while they serve, and cease to. MongoDB has four modes of it, and members whose modes are neighbours

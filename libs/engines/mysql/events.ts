@@ -1,5 +1,5 @@
-import { membersUser } from './begin.ts';
-import { driver } from './driver.ts';
+import { driver } from './client/driver.ts';
+import { membersUser } from './pod/start.ts';
 
 /**
  * The scheduled events of MySQL. They run on the primary, and a replica does not know which of them are off: so after a failover none

@@ -1,16 +1,16 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Engine } from '../../engine/contract.ts';
 import { labels, resourceTypes } from '../../kube/object.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { key } from '../../members/testing/disturbances.ts';
-import { type Stories, tellStories } from '../../members/testing/histories.ts';
-import { runsAsAsked } from '../../members/testing/stories.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { key } from '../../members/testing/faults.ts';
+import { type Stories, tellStories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { mysqlBy } from './index.ts';
-import { mysqlLikeness } from './likeness.ts';
 import { type MysqlSpec, mysqlSpec } from './resource.ts';
 import { mysqlRules, roles } from './rules.ts';
+import { mysqlLikeness } from './simulator/simulator.ts';
 
 const versions = ['8.4.2', '8.4.3', '9.6.0'];
 

@@ -1,20 +1,20 @@
-import type { Engine, ObserveContext } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
+import { type Credentials, observeWithCredentials } from '../../members/auth/credentials.ts';
 import { type AskLog, askLog, observeLog } from '../../members/backup/observe.ts';
-import { type Credentials, observeWithCredentials } from '../../members/credentials.ts';
-import { lookAt } from '../../members/look.ts';
-import { answer } from '../../members/observe.ts';
-import { aheadOf } from '../../members/simulate/ahead.ts';
-import { type Connect, connectMysql } from './client.ts';
-import { copying } from './copying.ts';
+import { answer } from '../../members/facts/observe.ts';
+import { lookAt } from '../../members/facts/poll.ts';
+import { aheadOf } from '../../members/simulator/forecast.ts';
+import type { Engine, ObserveContext } from '../../reconciler/contract.ts';
+import { copying } from './backup/index.ts';
+import { type Connect, connectMysql } from './client/client.ts';
+import { serverLines } from './config.ts';
 import { example } from './example.ts';
-import { mysqlLikeness } from './likeness.ts';
+import type { MysqlFacts, MysqlSaid } from './facts.ts';
 import { planner } from './planner.ts';
 import { type MysqlSpec, mysqlSpec } from './resource.ts';
 import { mysqlRules } from './rules.ts';
-import type { MysqlFacts, MysqlSaid } from './said.ts';
-import { serverLines } from './settings.ts';
-import { mysqlSteps } from './steps.ts';
+import { mysqlLikeness } from './simulator/simulator.ts';
+import { mysqlSteps } from './steps/index.ts';
 
 /** How long one server may take to answer, in milliseconds; a frozen one costs a pass this much. */
 const answerTimeoutMs = 1500;

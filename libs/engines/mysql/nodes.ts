@@ -1,9 +1,9 @@
 import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import type { Situation } from '../../members/world.ts';
-import type { World } from './group.ts';
-import { handOver } from './plan-steps.ts';
-import { heirOf } from './situations/rolling.ts';
+import { heirOf } from './situations/rolling-update.ts';
+import { handOver } from './steps/plan.ts';
+import type { World } from './topology.ts';
 
 /** What a replication group needs when a node is lost or drained. Pure. */
 

@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import type { ResourceDefinition } from '../../engine/contract.ts';
-import { checkAccess, databasesOf, usersNamed } from '../../members/access.ts';
+import { checkAccess, databasesOf, usersNamed } from '../../members/auth/users.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
-import { passedOn, podSpec } from '../../members/pod-spec.ts';
-import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec.ts';
-import { memberColumns, memberStatus } from '../../members/status.ts';
-import { wholeVersion } from '../../members/support.ts';
-import { partsOf } from '../../members/versions.ts';
+import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec/fields.ts';
+import { passedOn, podSpec } from '../../members/spec/pod.ts';
+import { wholeVersion } from '../../members/spec/version-support.ts';
+import { partsOf } from '../../members/spec/versions.ts';
+import { memberColumns, memberStatus } from '../../members/status/status.ts';
+import type { ResourceDefinition } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
 
 /**

@@ -1,14 +1,22 @@
+import { passwordSecretName } from '../../members/auth/password.ts';
+import { majorityOf } from '../../members/facts/serving.ts';
 import { memberHost } from '../../members/names.ts';
-import { passwordSecretName } from '../../members/password.ts';
-import { readinessBy } from '../../members/probe.ts';
+import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { majorityOf } from '../../members/serving.ts';
 import { versions } from '../versions.ts';
-import { begin, clientFile, clientPort, dataFolder, restore, restoreAccount, tlsFolder } from './begin.ts';
+import { takes } from './config.ts';
+import { hasMajority, isServing, type MysqlSaid } from './facts.ts';
+import {
+  begin,
+  clientFile,
+  clientPort,
+  dataFolder,
+  restore,
+  restoreAccount,
+  tlsFolder,
+} from './pod/start.ts';
+import { tie } from './replication.ts';
 import { type MysqlSpec, mostMembers, mysqlResource } from './resource.ts';
-import { hasMajority, isServing, type MysqlSaid } from './said.ts';
-import { takes } from './settings.ts';
-import { tie } from './tie.ts';
 
 /** What clients look for: the label of the members, and the ends of their services' names. */
 export const roles = { primary: 'primary', replica: 'replica' };

@@ -1,6 +1,6 @@
+import { standing } from '../../members/objects/ensure.ts';
+import { giveRole, takeRole } from '../../members/objects/role-labels.ts';
 import { planBy } from '../../members/plan.ts';
-import { giveRole, takeRole } from '../../members/roles.ts';
-import { accessChanged } from '../../members/situations/access.ts';
 import {
   allLost,
   badName,
@@ -9,30 +9,26 @@ import {
   paused,
   predecessorLeft,
   runByAnother,
-} from '../../members/situations/birth.ts';
+} from '../../members/situations/bootstrap.ts';
 import { configCorrected } from '../../members/situations/config.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { replacing } from '../../members/situations/replacing.ts';
 import {
   claimMissing,
   imageCorrected,
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../members/situations/unstarted.ts';
-import { correctingDown, returning, versionProven } from '../../members/situations/voting.ts';
-import { standing } from '../../members/standing.ts';
+} from '../../members/situations/pod-repair.ts';
+import { correctingDown, returning, versionProven } from '../../members/situations/quorum.ts';
+import { replacing } from '../../members/situations/restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+import { accessChanged } from '../../members/situations/users.ts';
 import type { Situation } from '../../members/world.ts';
-import { groupOf, type World } from './group.ts';
+import type { MysqlSaid } from './facts.ts';
 import { switchover, whyIrreplaceable } from './nodes.ts';
-import { beginGroup, noteGroup, processOf, takeEvents } from './plan-steps.ts';
 import type { MysqlSpec } from './resource.ts';
 import { mysqlRules, roles } from './rules.ts';
-import type { MysqlSaid } from './said.ts';
-import { forming, growing, joining, notBegun } from './situations/forming.ts';
-import { groupLost, groupsApart } from './situations/regrouping.ts';
-import { leaving, rolling, unready, versionRefused } from './situations/rolling.ts';
+import { forming, growing, joining, notBegun } from './situations/bootstrap.ts';
 import {
   modeChanged,
   settingsAwaited,
@@ -41,8 +37,12 @@ import {
   templateOf,
   withLines,
   withSettings,
-} from './situations/settings.ts';
+} from './situations/config.ts';
+import { groupLost, groupsApart } from './situations/recovery.ts';
+import { leaving, rolling, unready, versionRefused } from './situations/rolling-update.ts';
 import { statusOf } from './status.ts';
+import { beginGroup, noteGroup, processOf, takeEvents } from './steps/plan.ts';
+import { groupOf, type World } from './topology.ts';
 import { versionToRun } from './upgrade-path.ts';
 
 /** How a group of MySQL servers is operated. They elect their primary themselves. */

@@ -1,9 +1,9 @@
-import type { ClusterStatus, Condition } from '../../engine/contract.ts';
-import { condition, statusFor } from '../../members/status.ts';
-import { lowestVersion } from '../../members/versions.ts';
+import { lowestVersion } from '../../members/spec/versions.ts';
+import { condition, statusFor } from '../../members/status/status.ts';
 import type { Decided } from '../../members/world.ts';
-import type { World } from './group.ts';
+import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
 import { mysqlSpec } from './resource.ts';
+import type { World } from './topology.ts';
 
 /** The status of a cluster of MySQL: it serves while its group has a primary. Pure. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {

@@ -1,6 +1,6 @@
-import type { Access } from '../../engine/copying.ts';
-import { createConnection } from './driver.ts';
-import { sessionWith } from './session.ts';
+import type { Access } from '../../reconciler/backup.ts';
+import { createConnection } from './client/driver.ts';
+import { sessionWith } from './client/session.ts';
 
 /** What mysqldump leaves out, although its tables cannot be made without. */
 const statements = `SELECT CONCAT('CREATE TABLESPACE \`', REPLACE(name, '\`', '\`\`'), '\`',

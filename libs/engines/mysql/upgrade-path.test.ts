@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../engine/contract.ts';
 import { imageAnnotation } from '../../members/objects/pod.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { mysqlBy } from './index.ts';
-import { mysqlLikeness } from './likeness.ts';
+import { mysqlLikeness } from './simulator/simulator.ts';
 
 /** A running cluster of 8.4.2. `crashing`: a version whose server exits before it touches the data. */
 async function running(crashing = 'none') {

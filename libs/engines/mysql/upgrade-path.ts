@@ -1,11 +1,11 @@
-import type { Blocked } from '../../engine/blocked.ts';
 import { isBeforeChange, type PodFact } from '../../members/facts/facts.ts';
-import type { Series } from '../../members/support.ts';
-import { compareMinors, compareVersions, lowestVersion } from '../../members/versions.ts';
+import type { Series } from '../../members/spec/version-support.ts';
+import { compareMinors, compareVersions, lowestVersion } from '../../members/spec/versions.ts';
 import type { World } from '../../members/world.ts';
+import type { Blocked } from '../../reconciler/blocked.ts';
 import { versions } from '../versions.ts';
-import { neededVersion } from './begin.ts';
-import { namesOf } from './group.ts';
+import { neededVersion } from './pod/start.ts';
+import { namesOf } from './topology.ts';
 
 /** Which version the members can run on their data. Pure. */
 

@@ -1,12 +1,12 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { tellStories } from '../../members/testing/histories.ts';
-import { storyOf } from '../../members/testing/stories.ts';
+import { storyOf } from '../../members/testing/default-history.ts';
+import { tellStories } from '../../members/testing/random-histories.ts';
 import { reach } from './index.ts';
-import { withoutVoice } from './likeness.ts';
 import { planner } from './planner.ts';
 import { natsSpec } from './resource.ts';
 import { natsRules } from './rules.ts';
+import { withoutVoice } from './simulator/simulator.ts';
 
 test('whatever happens, the members become what is asked for', () =>
   tellStories(

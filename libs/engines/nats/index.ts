@@ -1,15 +1,15 @@
-import type { ActContext, Answer, StepOutcome } from '../../engine/contract.ts';
 import { observeLoaders } from '../../members/backup/observe.ts';
-import { engineFor, type Reach } from '../../members/engine.ts';
-import { answer } from '../../members/observe.ts';
-import { copying } from './copying.ts';
+import { engineFor, type Reach } from '../../members/define-engine.ts';
+import { answer } from '../../members/facts/observe.ts';
+import type { ActContext, Answer, StepOutcome } from '../../reconciler/contract.ts';
+import { copying } from './backup/index.ts';
+import { connectMember, type Member } from './client/client.ts';
 import { example } from './example.ts';
-import { natsLikeness } from './likeness.ts';
-import { connectMember, type Member } from './member.ts';
 import { planner } from './planner.ts';
 import { natsRules, type Said } from './rules.ts';
+import { natsLikeness } from './simulator/simulator.ts';
 import { observeStreams } from './streams.ts';
-import { voicelessIn } from './voice.ts';
+import { voicelessIn } from './unheard-members.ts';
 
 export const reach: Reach<Said, Member> = {
   connect: connectMember,

@@ -1,7 +1,7 @@
-import type { Answer } from '../../engine/contract.ts';
 import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replace.ts';
 import { servingWithout } from '../../members/nodes/survival.ts';
 import { wantedNames } from '../../members/world.ts';
+import type { Answer } from '../../reconciler/contract.ts';
 
 /** Whether a member of NATS may be replaced: a stream with one replica exists on one member alone. Pure. */
 

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
-import { ownKind } from '../../members/own-kind.ts';
-import { podSpec } from '../../members/pod-spec.ts';
-import { paused, preset, replaceAfter, repository, storage } from '../../members/spec.ts';
-import { wholeVersion } from '../../members/support.ts';
+import { paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
+import { podSpec } from '../../members/spec/pod.ts';
+import { ownKind } from '../../members/spec/resource.ts';
+import { wholeVersion } from '../../members/spec/version-support.ts';
 import { versions } from '../versions.ts';
 
 export const natsSpec = z.object({

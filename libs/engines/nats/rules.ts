@@ -1,11 +1,11 @@
-import type { Answer } from '../../engine/contract.ts';
+import { majorityOf } from '../../members/facts/serving.ts';
 import { memberHost } from '../../members/names.ts';
 import type { Rules } from '../../members/rules.ts';
-import { majorityOf } from '../../members/serving.ts';
-import { claimFor, ownPaths } from '../../members/spec.ts';
+import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import type { Answer } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
+import { tie } from './replication.ts';
 import { type NatsSpec, natsResource } from './resource.ts';
-import { tie } from './tie.ts';
 
 export const ports = { client: 4222, cluster: 6222, monitor: 8222 };
 

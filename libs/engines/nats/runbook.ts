@@ -1,6 +1,5 @@
-import type { Answer } from '../../engine/contract.ts';
-import type { Cause } from '../../members/causes.ts';
 import { memberNumber } from '../../members/names.ts';
+import { standing } from '../../members/objects/ensure.ts';
 import { planBy } from '../../members/plan.ts';
 import {
   badName,
@@ -9,27 +8,27 @@ import {
   originDamaged,
   paused,
   predecessorLeft,
-} from '../../members/situations/birth.ts';
-import { loaderLeft, loadingInto } from '../../members/situations/loading.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
-import { renewing, waiting, well } from '../../members/situations/order.ts';
-import { replacing } from '../../members/situations/replacing.ts';
+} from '../../members/situations/bootstrap.ts';
+import { renewing, waiting, well } from '../../members/situations/ordered-set.ts';
 import {
   claimMissing,
   imageCorrected,
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../members/situations/unstarted.ts';
+} from '../../members/situations/pod-repair.ts';
 import {
   correctingDown,
   forming,
   growing,
   returning,
   versionProven,
-} from '../../members/situations/voting.ts';
-import { standing } from '../../members/standing.ts';
-import { statusOf } from '../../members/status.ts';
+} from '../../members/situations/quorum.ts';
+import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
+import { replacing } from '../../members/situations/restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+import type { Cause } from '../../members/status/degraded.ts';
+import { statusOf } from '../../members/status/status.ts';
 import { deleteClaim, deletePod } from '../../members/steps/plan.ts';
 import {
   byName,
@@ -38,10 +37,11 @@ import {
   type Situation as SituationIn,
   type World,
 } from '../../members/world.ts';
+import type { Answer } from '../../reconciler/contract.ts';
 import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
 import { natsRules, type Said } from './rules.ts';
-import { voiceless } from './voice.ts';
+import { voiceless } from './unheard-members.ts';
 
 /**
  * How a cluster of NATS is operated. Its servers vote on which streams there are, and where. Who joins gets a vote by itself,

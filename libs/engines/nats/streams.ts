@@ -1,8 +1,8 @@
-import type { Answer, ObserveContext } from '../../engine/contract.ts';
-import { answer } from '../../members/answer.ts';
-import type { Connect } from '../../members/engine.ts';
+import type { Connect } from '../../members/define-engine.ts';
+import { answer } from '../../members/facts/answer.ts';
 import type { Facts } from '../../members/facts/facts.ts';
-import type { Member } from './member.ts';
+import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
+import type { Member } from './client/client.ts';
 import type { StreamsFact } from './nodes.ts';
 import type { Said } from './rules.ts';
 

@@ -1,18 +1,18 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Engine } from '../../engine/contract.ts';
 import { labels, resourceTypes } from '../../kube/object.ts';
 import { continuousBackup } from '../../members/backup/spec.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { type Stories, tellStories } from '../../members/testing/histories.ts';
-import { runsAsAsked } from '../../members/testing/stories.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { type Stories, tellStories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
-import { parseMemberTls, tlsAnnotation } from '../../members/tls.ts';
-import { modeOf, onlyTls } from '../../members/tls-modes.ts';
+import { parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
+import { modeOf, onlyTls } from '../../members/tls/modes.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { postgresBy } from './index.ts';
-import { postgresLikeness } from './likeness.ts';
 import { type PostgresSpec, postgresSpec } from './resource.ts';
 import { postgresRules, roles } from './rules.ts';
+import { postgresLikeness } from './simulator/simulator.ts';
 
 const versions = ['17.5', '17.6', '17.7', '18.1', '18.2'];
 

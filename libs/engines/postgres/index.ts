@@ -1,19 +1,19 @@
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
+import { type Credentials, observeWithCredentials } from '../../members/auth/credentials.ts';
 import { type AskLog, askLog, observeLog } from '../../members/backup/observe.ts';
-import { type Credentials, observeWithCredentials } from '../../members/credentials.ts';
-import { lookAt } from '../../members/look.ts';
-import { answer } from '../../members/observe.ts';
-import { aheadOf } from '../../members/simulate/ahead.ts';
-import { type Connect, connectPostgres } from './client.ts';
-import { copying } from './copying.ts';
+import { answer } from '../../members/facts/observe.ts';
+import { lookAt } from '../../members/facts/poll.ts';
+import { aheadOf } from '../../members/simulator/forecast.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { copying } from './backup/index.ts';
+import { type Connect, connectPostgres } from './client/client.ts';
 import { example } from './example.ts';
-import { postgresLikeness } from './likeness.ts';
+import type { PostgresFacts, PostgresSaid } from './facts.ts';
 import { planner } from './planner.ts';
 import type { PostgresSpec } from './resource.ts';
 import { postgresRules } from './rules.ts';
-import type { PostgresFacts, PostgresSaid } from './said.ts';
-import { postgresSteps } from './steps.ts';
+import { postgresLikeness } from './simulator/simulator.ts';
+import { postgresSteps } from './steps/index.ts';
 
 /** How long one server may take to answer, in milliseconds; a frozen one costs a pass this much. */
 const answerTimeoutMs = 1500;

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../kube/object.ts';
 import { replaceAnnotation } from '../../members/nodes/state.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
 import { addNodes } from '../../members/testing/node-loss.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { postgresBy } from './index.ts';
-import { postgresLikeness } from './likeness.ts';
 import { postgresResource, postgresSpec } from './resource.ts';
+import { postgresLikeness } from './simulator/simulator.ts';
 
 /** example-N runs on nodeN, with a local volume, and example-1 is the primary. */
 async function onFourNodes(spec = {}) {

@@ -2,8 +2,8 @@ import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
 import type { Situation } from '../../members/world.ts';
-import { copying, isLeading, type World } from './group.ts';
-import { handOver } from './plan-steps.ts';
+import { handOver } from './steps/plan.ts';
+import { copying, isLeading, type World } from './topology.ts';
 
 /** What PostgreSQL needs when a node is lost or drained. Pure. */
 

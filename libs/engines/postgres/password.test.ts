@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { dataOf } from '../../members/password.ts';
-import { storyOf } from './testing/story.ts';
+import { dataOf } from '../../members/auth/password.ts';
+import { storyOf } from './testing/scenario.ts';
 
 test('a Secret that somebody has made where Quorate keeps its own is told of before any member starts', async () => {
   const metadata = { namespace: 'default', name: 'example-password' };

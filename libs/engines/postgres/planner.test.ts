@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { spareOf } from '../../engine/forecast.ts';
+import { spareOf } from '../../reconciler/forecast.ts';
 import { planner } from './planner.ts';
-import { storyOf } from './testing/story.ts';
+import { storyOf } from './testing/scenario.ts';
 
 /** What the margin says of a cluster that is well, and whether it serves after its primary and others were lost at once. */
 async function afterLoss(members: number, lost: number) {

@@ -1,9 +1,9 @@
-import type { Margin } from '../../engine/contract.ts';
+import { marginOf, marginWithHeirs } from '../../members/facts/serving.ts';
 import { plannerFor } from '../../members/planner.ts';
-import { marginOf, marginWithHeirs } from '../../members/serving.ts';
+import type { Margin } from '../../reconciler/contract.ts';
+import type { PostgresFacts } from './facts.ts';
 import { postgresRules } from './rules.ts';
 import { plan } from './runbook.ts';
-import type { PostgresFacts } from './said.ts';
 
 /** To take over needs so many followers that one of them has every confirmed write, see situations/leading.ts. Pure. */
 function margin(facts: PostgresFacts): Margin | undefined {

@@ -1,17 +1,17 @@
+import { passwordSecretName } from '../../members/auth/password.ts';
 import { roleServiceName } from '../../members/names.ts';
-import { passwordSecretName } from '../../members/password.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { claimFor, ownPaths } from '../../members/spec.ts';
+import { claimFor, ownPaths } from '../../members/spec/fields.ts';
 import { versions } from '../versions.ts';
 import { ownRole } from './account.ts';
-import { clientPort, dataFolder, passwordFile, tlsFolder } from './begin.ts';
-import { asPostgres, begin } from './entrypoint.ts';
-import { livenessProbe, readinessProbe } from './probes.ts';
+import { configText } from './config.ts';
+import type { PostgresSaid } from './facts.ts';
+import { clientPort, dataFolder, passwordFile, tlsFolder } from './pod/files.ts';
+import { livenessProbe, readinessProbe } from './pod/probes.ts';
+import { unpack } from './pod/restore.ts';
+import { asPostgres, begin } from './pod/start.ts';
+import { tie } from './replication.ts';
 import { mostMembers, type PostgresSpec, postgresResource } from './resource.ts';
-import type { PostgresSaid } from './said.ts';
-import { configText } from './settings.ts';
-import { tie } from './tie.ts';
-import { unpack } from './unpack.ts';
 
 /** What clients look for: the label of the members, and the ends of their services' names. */
 export const roles = { primary: 'primary', replica: 'replica' };

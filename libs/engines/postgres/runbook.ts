@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
+import { withStanding } from '../../members/objects/ensure.ts';
+import { giveRole, takeRole } from '../../members/objects/role-labels.ts';
 import { planBy } from '../../members/plan.ts';
-import { giveRole, takeRole } from '../../members/roles.ts';
-import { accessChanged } from '../../members/situations/access.ts';
 import {
   allLost,
   badName,
@@ -9,35 +9,33 @@ import {
   originDamaged,
   paused,
   predecessorLeft,
-} from '../../members/situations/birth.ts';
+} from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { replacing } from '../../members/situations/replacing.ts';
 import {
   claimMissing,
   imageCorrected,
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../members/situations/unstarted.ts';
-import { correctingDown, versionProven } from '../../members/situations/voting.ts';
-import { withStanding } from '../../members/standing.ts';
-import { partsOf } from '../../members/versions.ts';
+} from '../../members/situations/pod-repair.ts';
+import { correctingDown, versionProven } from '../../members/situations/quorum.ts';
+import { replacing } from '../../members/situations/restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+import { accessChanged } from '../../members/situations/users.ts';
+import { partsOf } from '../../members/spec/versions.ts';
 import { meanwhile, type Situation } from '../../members/world.ts';
-import { formedLine } from './begin.ts';
-import { copying, isLeading, serversOf, type World } from './group.ts';
+import { configText, loweredLimits, patience } from './config.ts';
+import { nobodyEver, type PostgresSaid } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
-import { processOf } from './plan-steps.ts';
+import { formedLine } from './pod/files.ts';
 import type { PostgresSpec } from './resource.ts';
 import { postgresRules, roles } from './rules.ts';
-import { nobodyEver, type PostgresSaid } from './said.ts';
-import { configText, loweredLimits, patience } from './settings.ts';
-import { accountMissing, confirming, deposed, joining, unready } from './situations/copying.ts';
-import { forming, growing, notBegun, returning, settingsTaken } from './situations/forming.ts';
-import { goingBack, versionRefused } from './situations/going-back.ts';
-import { handingOver, leaderOutdated, takingOver } from './situations/leading.ts';
-import { leaving, limitsKept, rolling } from './situations/rolling.ts';
+import { forming, growing, notBegun, returning, settingsTaken } from './situations/bootstrap.ts';
+import { goingBack, versionRefused } from './situations/downgrade.ts';
+import { handingOver, leaderOutdated, takingOver } from './situations/failover.ts';
+import { accountMissing, confirming, deposed, joining, unready } from './situations/replication.ts';
+import { leaving, limitsKept, rolling } from './situations/rolling-update.ts';
 import { withSlots } from './situations/slots.ts';
 import {
   formerLeaving,
@@ -46,9 +44,11 @@ import {
   succeeding,
   successorOutdated,
   upgrading,
-} from './situations/upgrading.ts';
+} from './situations/upgrade.ts';
 import { statusOf } from './status.ts';
+import { processOf } from './steps/plan.ts';
 import { withTls } from './tls.ts';
+import { copying, isLeading, serversOf, type World } from './topology.ts';
 
 /** How one primary of PostgreSQL is operated, with its replicas. No write that was confirmed is ever lost. */
 

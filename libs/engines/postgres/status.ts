@@ -1,9 +1,9 @@
-import type { ClusterStatus } from '../../engine/contract.ts';
-import { statusFor } from '../../members/status.ts';
-import { lowestVersion } from '../../members/versions.ts';
+import { lowestVersion } from '../../members/spec/versions.ts';
+import { statusFor } from '../../members/status/status.ts';
 import type { Decided } from '../../members/world.ts';
-import { isLeading, type Server, type World } from './group.ts';
+import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { slotsSurvive } from './situations/slots.ts';
+import { isLeading, type Server, type World } from './topology.ts';
 
 /** The status of a cluster of PostgreSQL: it serves while its primary takes writes. Pure. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {

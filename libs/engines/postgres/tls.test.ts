@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { parseMemberTls, tlsAnnotation } from '../../members/tls.ts';
-import { modeOf, onlyTls } from '../../members/tls-modes.ts';
+import { parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
+import { modeOf, onlyTls } from '../../members/tls/modes.ts';
 import { postgresResource } from './resource.ts';
-import { storyOf } from './testing/story.ts';
+import { storyOf } from './testing/scenario.ts';
 
 type Story = Awaited<ReturnType<typeof storyOf>>;
 

@@ -1,9 +1,9 @@
-import { turnTls } from '../../members/tls.ts';
-import { isKnown, modesOf, onlyTls, tlsIn } from '../../members/tls-modes.ts';
+import { turnTls } from '../../members/tls/certificates.ts';
+import { isKnown, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
 import type { World } from '../../members/world.ts';
-import { onlyTlsLine } from './begin.ts';
+import type { PostgresSaid } from './facts.ts';
+import { onlyTlsLine } from './pod/files.ts';
 import type { PostgresSpec } from './resource.ts';
-import type { PostgresSaid } from './said.ts';
 
 /**
  * How members come to speak TLS while they serve, and cease to. A pod gets its certificate when it is made, so all of them are made again

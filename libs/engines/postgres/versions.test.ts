@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertCanBackUp } from './base-backup.ts';
+import { assertCanBackUp } from './backup/base-backup.ts';
 import { postgresSpec } from './resource.ts';
 
 test('a version that cannot start is refused', () => {

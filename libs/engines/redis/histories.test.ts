@@ -1,24 +1,24 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { acceptLossAnnotation } from '../../engine/blocked.ts';
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { resourceTypes } from '../../kube/object.ts';
 import { configAnnotation } from '../../members/objects/pod.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { key } from '../../members/testing/disturbances.ts';
-import { type Stories, type Story, tellStories } from '../../members/testing/histories.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { key } from '../../members/testing/faults.ts';
+import { type Stories, type Story, tellStories } from '../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
-import { modeOf, onlyTls } from '../../members/tls-modes.ts';
-import type { Connect } from './client.ts';
+import { modeOf, onlyTls } from '../../members/tls/modes.ts';
+import { acceptLossAnnotation } from '../../reconciler/blocked.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import type { Connect } from './client/client.ts';
+import { configText } from './config.ts';
 import { redisError } from './errors.ts';
+import { type RedisFacts, shortId } from './facts.ts';
 import { redisBy } from './index.ts';
 import { type RedisSpec, redisSpec } from './resource.ts';
-import { wantedNodes } from './ring.ts';
-import { type RedisFacts, shortId } from './said.ts';
-import { configText } from './settings.ts';
-import { redisLikeness } from './simulate/likeness.ts';
+import { redisLikeness } from './simulator/simulator.ts';
 import { announced } from './tls.ts';
+import { wantedNodes } from './topology.ts';
 
 const versions = ['7.0.15', '7.0.16', '8.0.2'];
 

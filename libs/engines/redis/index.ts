@@ -1,22 +1,22 @@
-import type { Engine } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { type Credentials, observeWithCredentials } from '../../members/credentials.ts';
-import { lookAt } from '../../members/look.ts';
-import { answer } from '../../members/observe.ts';
-import { aheadOf } from '../../members/simulate/ahead.ts';
+import { type Credentials, observeWithCredentials } from '../../members/auth/credentials.ts';
+import { answer } from '../../members/facts/observe.ts';
+import { lookAt } from '../../members/facts/poll.ts';
+import { aheadOf } from '../../members/simulator/forecast.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { ownUser } from './account.ts';
-import { type Connect, connectRedis } from './client.ts';
-import { copying } from './copying.ts';
+import { copying } from './backup/index.ts';
+import { type Connect, connectRedis } from './client/client.ts';
 import { example } from './example.ts';
+import type { RedisFacts, RedisSaid } from './facts.ts';
 import { planner } from './planner.ts';
 import { clientPort } from './ports.ts';
-import { groupLikeness } from './primary/likeness.ts';
+import { groupLikeness } from './primary/simulator.ts';
 import type { RedisSpec } from './resource.ts';
 import { redisRules } from './rules.ts';
-import type { RedisFacts, RedisSaid } from './said.ts';
-import { redisLikeness } from './simulate/likeness.ts';
+import { redisLikeness } from './simulator/simulator.ts';
 import { hasOnePrimary } from './situations/kind.ts';
-import { redisSteps } from './steps.ts';
+import { redisSteps } from './steps/index.ts';
 
 /** How long one node may take to answer, in milliseconds; a frozen one costs a pass this much. */
 const answerTimeoutMs = 1500;

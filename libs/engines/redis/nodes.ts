@@ -2,9 +2,9 @@ import type { PodFact } from '../../members/facts/facts.ts';
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
-import { handOver } from './plan-steps.ts';
-import { isLiving, type LivingNode, type RedisSituation, type Shard, type World } from './ring.ts';
 import { preStopSeconds } from './rules.ts';
+import { handOver } from './steps/plan.ts';
+import { isLiving, type LivingNode, type RedisSituation, type Shard, type World } from './topology.ts';
 
 /** What Redis needs when a Kubernetes node is lost or drained. Pure. */
 

@@ -1,14 +1,14 @@
-import type { Margin, Tie } from '../../engine/contract.ts';
+import { marginWithHeirs } from '../../members/facts/serving.ts';
 import { plannerFor } from '../../members/planner.ts';
-import { marginWithHeirs } from '../../members/serving.ts';
 import { owned } from '../../members/world.ts';
-import { groupOf } from './primary/group.ts';
+import type { Margin, Tie } from '../../reconciler/contract.ts';
+import type { RedisFacts } from './facts.ts';
 import { plan as planPrimary } from './primary/runbook.ts';
-import { type Node, ringOf, type Shard } from './ring.ts';
+import { groupOf } from './primary/topology.ts';
 import { redisRules } from './rules.ts';
 import { plan as planCluster } from './runbook.ts';
-import type { RedisFacts } from './said.ts';
 import { hasOnePrimary } from './situations/kind.ts';
+import { type Node, ringOf, type Shard } from './topology.ts';
 
 function shardsOf(facts: RedisFacts): Shard[] {
   const { namespace, name, resource } = facts;

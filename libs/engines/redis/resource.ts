@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
-import { ownKind } from '../../members/own-kind.ts';
-import { podSpec } from '../../members/pod-spec.ts';
-import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec.ts';
-import { wholeVersion } from '../../members/support.ts';
-import { tls } from '../../members/tls.ts';
-import { partsOf } from '../../members/versions.ts';
+import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
+import { podSpec } from '../../members/spec/pod.ts';
+import { ownKind } from '../../members/spec/resource.ts';
+import { wholeVersion } from '../../members/spec/version-support.ts';
+import { partsOf } from '../../members/spec/versions.ts';
+import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
-import { checkForPrimary, checkForTls, checkSettings } from './settings.ts';
+import { checkForPrimary, checkForTls, checkSettings } from './config.ts';
 
 /** The Redis resource: a Redis Cluster, whose keys are spread over shards with replicas; or one primary with its replicas. */
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { freshFolder } from '../../../test/command.ts';
+import { freshFolder } from '../../../test/support/command.ts';
 import { runInContainer } from '../../members/testing/in-container.ts';
 import { checkBackup } from './rules.ts';
 

@@ -1,18 +1,18 @@
+import { passwordLine, passwordSecretName } from '../../members/auth/password.ts';
 import { memberHost, roleServiceName } from '../../members/names.ts';
-import { passwordLine, passwordSecretName } from '../../members/password.ts';
-import { readinessBy } from '../../members/probe.ts';
+import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { claimFor, ownPaths } from '../../members/spec.ts';
-import { type CertificateFiles, tlsAnnotation } from '../../members/tls.ts';
+import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import { type CertificateFiles, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { ownUser } from './account.ts';
+import { configText, settingsOf, startOnly } from './config.ts';
+import type { RedisSaid } from './facts.ts';
 import { busPort, clientPort, tlsPort } from './ports.ts';
-import { primaryRole } from './primary/plan-steps.ts';
-import { missedAfterSeconds, nobody } from './primary/said.ts';
+import { missedAfterSeconds, nobody } from './primary/facts.ts';
+import { primaryRole } from './primary/steps/plan.ts';
 import { mostMembers, type RedisSpec, redisResource } from './resource.ts';
-import { wantedNodes } from './ring.ts';
-import type { RedisSaid } from './said.ts';
-import { configText, settingsOf, startOnly } from './settings.ts';
+import { wantedNodes } from './topology.ts';
 
 /** What has to be known of Redis to make its nodes. */
 export const redisRules: Rules<RedisSpec, RedisSaid, undefined> = {

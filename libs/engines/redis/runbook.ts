@@ -5,35 +5,42 @@ import {
   originDamaged,
   paused,
   predecessorLeft,
-} from '../../members/situations/birth.ts';
+} from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configTaken } from '../../members/situations/config.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import { replacing } from '../../members/situations/replacing.ts';
 import {
   claimMissing,
   imageCorrected,
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../members/situations/unstarted.ts';
-import { kept } from './kept.ts';
+} from '../../members/situations/pod-repair.ts';
+import { replacing } from '../../members/situations/restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+import { kept } from './ensure.ts';
+import type { RedisSaid } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
 import { leastShards, type RedisSpec } from './resource.ts';
-import { type RedisSituation, ringOf, type World } from './ring.ts';
 import { redisRules } from './rules.ts';
-import type { RedisSaid } from './said.ts';
 import { accountChanged } from './situations/account.ts';
-import { apart, forming, notBegun, podsMissing } from './situations/forming.ts';
+import { apart, forming, notBegun, podsMissing } from './situations/bootstrap.ts';
 import { inItsKind, kindKept, kindKeptUnformed } from './situations/kind.ts';
-import { allLost, disagreeing, gone, hidden, shardsDown } from './situations/losses.ts';
 import { lossAccepted, lossSettled } from './situations/lost-shards.ts';
 import { pairsRepaired, primariesSpread, replicaMoved } from './situations/pairing.ts';
-import { correcting, refused, rolling, stranded, unready, versionProven } from './situations/rolling.ts';
+import { allLost, disagreeing, gone, hidden, shardsDown } from './situations/recovery.ts';
+import {
+  correcting,
+  refused,
+  rolling,
+  stranded,
+  unready,
+  versionProven,
+} from './situations/rolling-update.ts';
 import { growing, joining, leaving, misled, moveBegun, moving } from './situations/shards.ts';
 import { statusOf } from './status.ts';
 import { announced, turned, turning, withTls } from './tls.ts';
+import { type RedisSituation, ringOf, type World } from './topology.ts';
 
 /**
  * How a Redis Cluster is operated. Its nodes elect the successor of a lost primary by themselves; all else is decided here:

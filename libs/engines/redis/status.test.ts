@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { podFact } from '../../members/facts/pod.ts';
-import { formatNotes, parseNotes } from '../../members/notes.ts';
 import { memberPod } from '../../members/objects/pod.ts';
+import { formatNotes, parseNotes } from '../../members/state.ts';
+import { nodeFact, type RedisFacts, type RedisSaid } from './facts.ts';
 import { planner } from './planner.ts';
 import { redisSpec } from './resource.ts';
 import { redisRules } from './rules.ts';
-import { nodeFact, type RedisFacts, type RedisSaid } from './said.ts';
 
 const names = ['cache-1', 'cache-2', 'cache-3'];
 const slots = ['0-5460', '5461-10922', '10923-16383'];

@@ -1,9 +1,9 @@
-import type { ClusterStatus } from '../../engine/contract.ts';
 import { isBeforeChange } from '../../members/facts/facts.ts';
-import { statusFor } from '../../members/status.ts';
-import { isSameVersion, lowestVersion } from '../../members/versions.ts';
+import { isSameVersion, lowestVersion } from '../../members/spec/versions.ts';
+import { statusFor } from '../../members/status/status.ts';
 import type { Decided } from '../../members/world.ts';
-import { type Node, type World, wantedNodes } from './ring.ts';
+import type { ClusterStatus } from '../../reconciler/contract.ts';
+import { type Node, type World, wantedNodes } from './topology.ts';
 
 /**
  * The status of a Redis Cluster, or of one primary with its replicas. It serves when every node that answers finds all slots served. A node is ready when it does,

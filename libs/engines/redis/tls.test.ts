@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { test } from 'node:test';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
-import { bindingSecretName } from '../../members/binding.ts';
-import { entriesOf } from '../../members/password.ts';
-import { ownCertificate, parseMemberTls, tlsAnnotation } from '../../members/tls.ts';
-import { modeOf, onlyTls } from '../../members/tls-modes.ts';
-import type { Connect } from './client.ts';
-import { storyOf } from './testing/story.ts';
+import { bindingSecretName } from '../../members/auth/binding.ts';
+import { entriesOf } from '../../members/auth/password.ts';
+import { ownCertificate, parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
+import { modeOf, onlyTls } from '../../members/tls/modes.ts';
+import type { Connect } from './client/client.ts';
+import { storyOf } from './testing/scenario.ts';
 
 type Story = Awaited<ReturnType<typeof storyOf>>;
 

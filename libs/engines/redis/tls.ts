@@ -1,15 +1,15 @@
-import type { Step } from '../../engine/contract.ts';
 import type { PodFact } from '../../members/facts/facts.ts';
-import { certificateIn, type MemberTls, ownCertificate, turnTls } from '../../members/tls.ts';
-import { isKnown, modeOf, modesOf, onlyTls, tlsIn } from '../../members/tls-modes.ts';
+import { certificateIn, type MemberTls, ownCertificate, turnTls } from '../../members/tls/certificates.ts';
+import { isKnown, modeOf, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
 import type { World as AnyWorld } from '../../members/world.ts';
+import type { Step } from '../../reconciler/contract.ts';
+import { forTls } from './config.ts';
+import type { RedisSaid } from './facts.ts';
 import { portFor } from './ports.ts';
 import type { RedisSpec } from './resource.ts';
-import { isLiving, type RedisSituation, type World } from './ring.ts';
 import { tlsFolder } from './rules.ts';
-import type { RedisSaid } from './said.ts';
-import { forTls } from './settings.ts';
-import type { ReadCertificate, TurnTls } from './tls-steps.ts';
+import type { ReadCertificate, TurnTls } from './steps/tls.ts';
+import { isLiving, type RedisSituation, type World } from './topology.ts';
 
 /**
  * How members come to speak TLS while they serve, and cease to. A port of Redis is for TLS or for others, so they have two of them meanwhile.

@@ -1,29 +1,29 @@
-import type { Engine } from '../../engine/contract.ts';
-import { engineFor } from '../../members/engine.ts';
-import { anyProgram } from '../../members/simulate/any-program.ts';
-import { type Likeness, type SimulatedNode, simulatedNode } from '../../members/simulate/node.ts';
-import { storyWith } from '../../members/testing/story.ts';
+import { engineFor } from '../../members/define-engine.ts';
+import { anyProgram } from '../../members/simulator/any-program.ts';
+import { type Likeness, type SimulatedNode, simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { engine as app } from '../app/index.ts';
 import { cassandraBy } from '../cassandra/index.ts';
-import { cassandraLikeness } from '../cassandra/likeness.ts';
+import { cassandraLikeness } from '../cassandra/simulator/simulator.ts';
 import { etcdBy } from '../etcd/index.ts';
-import { etcdLikeness } from '../etcd/simulate/likeness.ts';
+import { etcdLikeness } from '../etcd/simulator/simulator.ts';
 import { kafkaBy } from '../kafka/index.ts';
-import { kafkaLikeness } from '../kafka/likeness.ts';
+import { kafkaLikeness } from '../kafka/simulator/simulator.ts';
 import { mongodbBy } from '../mongodb/index.ts';
-import { mongodbLikeness } from '../mongodb/likeness.ts';
+import { mongodbLikeness } from '../mongodb/simulator/simulator.ts';
 import { mysqlBy } from '../mysql/index.ts';
-import { mysqlLikeness } from '../mysql/likeness.ts';
+import { mysqlLikeness } from '../mysql/simulator/simulator.ts';
 import { reach } from '../nats/index.ts';
 import { planner } from '../nats/planner.ts';
 import { natsRules } from '../nats/rules.ts';
 import { postgresBy } from '../postgres/index.ts';
-import { postgresLikeness } from '../postgres/likeness.ts';
+import { postgresLikeness } from '../postgres/simulator/simulator.ts';
 import { redisBy } from '../redis/index.ts';
-import { groupLikeness } from '../redis/primary/likeness.ts';
-import { redisLikeness } from '../redis/simulate/likeness.ts';
+import { groupLikeness } from '../redis/primary/simulator.ts';
+import { redisLikeness } from '../redis/simulator/simulator.ts';
 import { zookeeperBy } from '../zookeeper/index.ts';
-import { zookeeperLikeness } from '../zookeeper/likeness.ts';
+import { zookeeperLikeness } from '../zookeeper/simulator/simulator.ts';
 
 /** A cluster of each engine in the simulator, for tests of what must be true of all. */
 

@@ -1,5 +1,5 @@
-import type { Example } from '../../engine/example.ts';
-import { servers } from './servers.ts';
+import type { Example } from '../../reconciler/example.ts';
+import { servers } from './sandbox-programs.ts';
 
 export const example: Example = {
   file: 'zookeeper.yaml',

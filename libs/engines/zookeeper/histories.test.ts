@@ -1,16 +1,16 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Engine } from '../../engine/contract.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
-import { passwordSecretName } from '../../members/password.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
-import { key } from '../../members/testing/disturbances.ts';
-import { tellStories } from '../../members/testing/histories.ts';
-import { runsAsAsked } from '../../members/testing/stories.ts';
+import { passwordSecretName } from '../../members/auth/password.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { runsAsAsked } from '../../members/testing/default-history.ts';
+import { key } from '../../members/testing/faults.ts';
+import { tellStories } from '../../members/testing/random-histories.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { zookeeperBy } from './index.ts';
-import { zookeeperLikeness } from './likeness.ts';
 import { zookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';
+import { zookeeperLikeness } from './simulator/simulator.ts';
 
 test('whatever happens, the members that are asked for vote, and no confirmed write is lost', () =>
   tellStories(

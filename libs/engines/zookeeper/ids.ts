@@ -1,5 +1,5 @@
 import { type ClusterName, memberHost } from '../../members/names.ts';
-import { ports } from './begin.ts';
+import { ports } from './pod/start.ts';
 
 /**
  * ZooKeeper knows its servers by small numbers, and members are numbered without an end. So an id follows from the number of a

@@ -1,16 +1,16 @@
-import type { Answer, Engine } from '../../engine/contract.ts';
-import { engineFor } from '../../members/engine.ts';
+import { engineFor } from '../../members/define-engine.ts';
 import type { Facts } from '../../members/facts/facts.ts';
-import { aheadOf } from '../../members/simulate/ahead.ts';
-import { type Connect, connectZookeeper } from './client.ts';
-import { copying } from './copying.ts';
+import { aheadOf } from '../../members/simulator/forecast.ts';
+import type { Answer, Engine } from '../../reconciler/contract.ts';
+import { copying } from './backup/index.ts';
+import { type Connect, connectZookeeper } from './client/client.ts';
 import { example } from './example.ts';
-import { zookeeperLikeness } from './likeness.ts';
+import type { ServerFact } from './facts.ts';
 import { planner } from './planner.ts';
 import type { ZookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';
-import type { ServerFact } from './said.ts';
-import { zookeeperSteps } from './steps.ts';
+import { zookeeperLikeness } from './simulator/simulator.ts';
+import { zookeeperSteps } from './steps/index.ts';
 
 /** The engine on servers that are reached this way; in simulated worlds they are a likeness of ZooKeeper. */
 export const zookeeperBy = (connect: Connect): Engine<ZookeeperSpec, Facts<Answer<ServerFact>>> => ({

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { clusterBackup } from '../../members/backup/spec.ts';
-import { ownKind } from '../../members/own-kind.ts';
-import { podSpec } from '../../members/pod-spec.ts';
-import { paused, preset, replaceAfter, repository, storage } from '../../members/spec.ts';
-import { wholeVersion } from '../../members/support.ts';
-import { tls } from '../../members/tls.ts';
+import { paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
+import { podSpec } from '../../members/spec/pod.ts';
+import { ownKind } from '../../members/spec/resource.ts';
+import { wholeVersion } from '../../members/spec/version-support.ts';
+import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
-import { checkSettings } from './settings.ts';
+import { checkSettings } from './config.ts';
 
 /** More votes only make writes slower. */
 export const mostMembers = 7;

@@ -1,17 +1,17 @@
+import { passwordSecretName } from '../../members/auth/password.ts';
+import { majorityOf } from '../../members/facts/serving.ts';
 import { memberHost } from '../../members/names.ts';
-import { passwordSecretName } from '../../members/password.ts';
-import { readinessBy } from '../../members/probe.ts';
+import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { majorityOf } from '../../members/serving.ts';
-import { claimFor, ownPaths } from '../../members/spec.ts';
-import { withoutVoters } from '../../members/told-voters.ts';
+import { withoutVoters } from '../../members/scripts/voters.ts';
+import { claimFor, ownPaths } from '../../members/spec/fields.ts';
 import { versions } from '../versions.ts';
-import { beginWith, dataFolder, ports, tlsFolder } from './begin.ts';
+import { configText } from './config.ts';
+import type { ZookeeperSaid } from './facts.ts';
 import { idOf, voterLine } from './ids.ts';
+import { beginWith, dataFolder, ports, tlsFolder } from './pod/start.ts';
+import { tie } from './replication.ts';
 import { mostMembers, type ZookeeperSpec, zookeeperResource } from './resource.ts';
-import type { ZookeeperSaid } from './said.ts';
-import { configText } from './settings.ts';
-import { tie } from './tie.ts';
 import { listeningWith } from './tls.ts';
 
 /** The numbers of the members that vote when it begins: its own among them where it begins with a vote. */

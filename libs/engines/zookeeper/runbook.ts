@@ -1,6 +1,8 @@
 import { whyNoMajority } from '../../members/nodes/replace.ts';
 import { majorityServes } from '../../members/nodes/survival.ts';
+import { standing } from '../../members/objects/ensure.ts';
 import { planBy } from '../../members/plan.ts';
+import { toldWhoVotes } from '../../members/scripts/voters.ts';
 import {
   badName,
   dataFound,
@@ -8,14 +10,11 @@ import {
   originDamaged,
   paused,
   predecessorLeft,
-} from '../../members/situations/birth.ts';
+} from '../../members/situations/bootstrap.ts';
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
 import { configCorrected, configTaken } from '../../members/situations/config.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/notes.ts';
-import { renewing, waiting, well } from '../../members/situations/order.ts';
+import { renewing, waiting, well } from '../../members/situations/ordered-set.ts';
 import { passwordMissing } from '../../members/situations/password.ts';
-import { replacing } from '../../members/situations/replacing.ts';
-import { announced } from '../../members/situations/tls.ts';
 import {
   claimMissing,
   diskGone,
@@ -23,19 +22,20 @@ import {
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../members/situations/unstarted.ts';
-import { forming, versionProven } from '../../members/situations/voting.ts';
-import { standing } from '../../members/standing.ts';
-import { statusOf } from '../../members/status.ts';
-import { withTlsMode } from '../../members/tls-modes.ts';
-import { toldWhoVotes } from '../../members/told-voters.ts';
+} from '../../members/situations/pod-repair.ts';
+import { forming, versionProven } from '../../members/situations/quorum.ts';
+import { replacing } from '../../members/situations/restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+import { announced } from '../../members/situations/tls.ts';
+import { statusOf } from '../../members/status/status.ts';
+import { withTlsMode } from '../../members/tls/modes.ts';
 import type { Situation } from '../../members/world.ts';
-import { votingOf, type World } from './group.ts';
+import type { ZookeeperSaid } from './facts.ts';
 import type { ZookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';
-import type { ZookeeperSaid } from './said.ts';
-import { correcting, majorityLost, renewingSpared, returning } from './situations/losses.ts';
-import { dismissing, growing, joining, leaving, votersNoted } from './situations/voting.ts';
+import { dismissing, growing, joining, leaving, votersNoted } from './situations/membership.ts';
+import { correcting, majorityLost, renewingSpared, returning } from './situations/recovery.ts';
+import { votingOf, type World } from './topology.ts';
 
 /** How a cluster of ZooKeeper is operated. */
 

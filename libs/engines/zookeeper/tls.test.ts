@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../engine/contract.ts';
-import { simulatedNode } from '../../members/simulate/node.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { renewals } from '../../members/testing/certificate-renewal.ts';
 import { assertIssuedByAnother } from '../../members/testing/issuer.ts';
-import { renewals } from '../../members/testing/renewal.ts';
-import { storyWith } from '../../members/testing/story.ts';
-import { assertInTime, assertReturnsWithTls } from '../../members/testing/turning.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import { zookeeperBy } from './index.ts';
-import { zookeeperLikeness } from './likeness.ts';
 import { zookeeperSpec } from './resource.ts';
+import { zookeeperLikeness } from './simulator/simulator.ts';
 
 async function storyOf(given: object) {
   const likeness = zookeeperLikeness(() => node.disks());

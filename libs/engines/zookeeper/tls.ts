@@ -1,6 +1,6 @@
-import type { MemberTls } from '../../members/tls.ts';
-import { modeOf, onlyTls } from '../../members/tls-modes.ts';
-import { type Listening, tlsFolder, tlsPair } from './begin.ts';
+import type { MemberTls } from '../../members/tls/certificates.ts';
+import { modeOf, onlyTls } from '../../members/tls/modes.ts';
+import { type Listening, tlsFolder, tlsPair } from './pod/start.ts';
 
 /** What the configuration of a member says of its TLS. */
 export function listeningWith(tls: MemberTls | undefined): Listening {

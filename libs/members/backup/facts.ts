@@ -1,9 +1,9 @@
-import type { Answer } from '../../engine/contract.ts';
-import type { Counts } from '../../engine/copying.ts';
-import type { CertificateFiles } from '../tls.ts';
+import type { Counts } from '../../reconciler/backup.ts';
+import type { Answer } from '../../reconciler/contract.ts';
+import type { CertificateFiles } from '../tls/certificates.ts';
 import type { Failed, FillProgress, LogProgress, Progress, Taken } from './job.ts';
-import type { BackupNotes } from './notes.ts';
 import type { BackupPlace } from './spec.ts';
+import type { BackupNotes } from './state.ts';
 
 export interface BackupFacts {
   namespace: string;

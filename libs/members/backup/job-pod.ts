@@ -1,11 +1,11 @@
-import type { ObserveContext } from '../../engine/contract.ts';
 import { type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
-import { readWarnings } from '../events.ts';
+import type { ObserveContext } from '../../reconciler/contract.ts';
+import { readWarnings } from '../facts/events.ts';
 import { timeOf } from '../facts/objects.ts';
 import type { BackupPodFact } from './facts.ts';
 import { dataRead, failed, taken, verified } from './job.ts';
-import { readAs } from './notes.ts';
 import { ownContainer } from './pod.ts';
+import { readAs } from './state.ts';
 
 /** Reads how the pod of a backup, a restore or a drill is. */
 

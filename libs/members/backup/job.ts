@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { storePlace } from '../../store/place.ts';
-import { certificateFiles } from '../tls.ts';
+import { certificateFiles } from '../tls/certificates.ts';
 
 /**
  * What the pod of a backup is asked to do, and what it says when it has ended. Both are read by people, too, and neither

@@ -1,7 +1,7 @@
-import type { Step } from '../../engine/contract.ts';
 import type { KubeObject, ObjectMeta } from '../../kube/object.ts';
+import type { Step } from '../../reconciler/contract.ts';
 import { secretOf } from '../../store/place.ts';
-import { passwordSecretName } from '../password.ts';
+import { passwordSecretName } from '../auth/password.ts';
 import type { DeleteObject } from '../steps/objects.ts';
 import type { BackupPodFact, BroughtProgram } from './facts.ts';
 import {

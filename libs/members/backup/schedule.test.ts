@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nameProblem } from '../names.ts';
 import type { World } from '../world.ts';
-import { following, type Outcome } from './last.ts';
+import { following, type Outcome } from './last-outcome.ts';
 import { backedUp, nextBackupMs, withBackup } from './schedule.ts';
 import { clusterBackup } from './spec.ts';
 

@@ -1,17 +1,16 @@
 import { Cron } from 'croner';
-import type { Condition, Step } from '../../engine/contract.ts';
-import { digest } from '../../engine/digest.ts';
 import type { ResourceDefinition } from '../../kube/definition.ts';
 import type { KubeObject } from '../../kube/object.ts';
+import type { Condition, Step } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
 import type { ClusterName } from '../names.ts';
-import { isOpen } from '../notes.ts';
-import { drillTimeoutMs } from '../restore/drill.ts';
-import { restoreResource } from '../restore/resource.ts';
+import { isOpen } from '../state.ts';
 import { recordNotes } from '../steps/plan.ts';
 import type { Decided, World } from '../world.ts';
-import { logSinceMs } from './continuous.ts';
-import type { Outcome } from './last.ts';
-import { backupResource } from './resource.ts';
+import { logSinceMs } from './archiving.ts';
+import { backupResource } from './backup-resource.ts';
+import type { Outcome } from './last-outcome.ts';
+import { drillTimeoutMs, restoreResource } from './restore-resource.ts';
 import type { ClusterBackup } from './spec.ts';
 
 /**

@@ -1,14 +1,14 @@
-import type { Answer } from '../../engine/contract.ts';
 import type { OwnerReference } from '../../kube/object.ts';
-import type { UsersFact } from '../access.ts';
+import type { Answer } from '../../reconciler/contract.ts';
+import type { BindingFact } from '../auth/binding.ts';
+import type { PasswordFact } from '../auth/password.ts';
+import type { UsersFact } from '../auth/users.ts';
 import type { LoaderFact, LogFact } from '../backup/facts.ts';
-import type { Outcome } from '../backup/last.ts';
+import type { Outcome } from '../backup/last-outcome.ts';
 import type { Origin } from '../backup/origin.ts';
-import type { BindingFact } from '../binding.ts';
-import type { IssuerRef } from '../issuer.ts';
-import type { NotesFact } from '../notes.ts';
-import type { PasswordFact } from '../password.ts';
-import type { MemberTls } from '../tls.ts';
+import type { NotesFact } from '../state.ts';
+import type { MemberTls } from '../tls/certificates.ts';
+import type { IssuerRef } from '../tls/issuer.ts';
 
 /** The facts of one cluster: what Kubernetes and the members themselves answered in one observation. */
 export interface Facts<Said = unknown> {

@@ -1,18 +1,18 @@
 import { otherOwnersOf } from '../../compat/objects.ts';
-import { acceptLossAnnotation } from '../../engine/blocked.ts';
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
-import { lastAnnotations, parseOutcome } from '../backup/last.ts';
+import { acceptLossAnnotation } from '../../reconciler/blocked.ts';
+import { lastAnnotations, parseOutcome } from '../backup/last-outcome.ts';
 import { originAnnotation, parseOrigin, replacementAnnotation } from '../backup/origin.ts';
-import { issuerAnnotation, parseIssuer } from '../issuer.ts';
 import { zoneLabel } from '../nodes/spread.ts';
 import { replaceAnnotation } from '../nodes/state.ts';
-import { backToAnnotation, notesAnnotation, parseNotes } from '../notes.ts';
-import { afterDeleteOf, foundAnnotation, isRestored, keepUntilOf, seenAnnotation } from '../objects/claim.ts';
 import { type ClaimSpec, madeForAnnotation } from '../objects/made-with.ts';
 import { ownerOf, ownLabels } from '../objects/owned.ts';
+import { afterDeleteOf, foundAnnotation, isRestored, keepUntilOf, seenAnnotation } from '../objects/pvc.ts';
 import { externalFact, lastNumberOn, serviceShape } from '../objects/services.ts';
-import { amountOf } from '../quantity.ts';
 import type { Rules } from '../rules.ts';
+import { amountOf } from '../spec/quantity.ts';
+import { backToAnnotation, notesAnnotation, parseNotes } from '../state.ts';
+import { issuerAnnotation, parseIssuer } from '../tls/issuer.ts';
 import type { ClaimFact, NodeFact, OwnedFact, ResourceFact, ServiceFact, ShapedFact } from './facts.ts';
 
 /** What Kubernetes' objects say, as facts. Pure. Pods have a file of their own. */

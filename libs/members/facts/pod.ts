@@ -1,5 +1,5 @@
-import { withCleanLastWords } from '../../engine/quoted-secrets.ts';
 import { type KubeCondition, type KubeObject, labels } from '../../kube/object.ts';
+import { withCleanLastWords } from '../../reconciler/quoted-secrets.ts';
 import { restores } from '../backup/pod.ts';
 import { madeForAnnotation, madeWithAnnotation, parseMadeWith } from '../objects/made-with.ts';
 import {
@@ -14,7 +14,7 @@ import {
   zoneAnnotation,
 } from '../objects/pod.ts';
 import type { Rules } from '../rules.ts';
-import { parseMemberTls, tlsAnnotation } from '../tls.ts';
+import { parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import type { Hindrance, MadeWith, PodFact } from './facts.ts';
 import { ownedFact, timeOf } from './objects.ts';
 

@@ -1,6 +1,6 @@
-import type { Answer, ObserveContext } from '../../engine/contract.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { answer } from '../answer.ts';
+import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
+import { answer } from '../facts/answer.ts';
 import type { Facts, NodeFact, PodFact } from '../facts/facts.ts';
 import { nodeFact } from '../facts/objects.ts';
 

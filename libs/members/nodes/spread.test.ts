@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { PodSpec } from '../pod-spec.ts';
+import type { PodSpec } from '../spec/pod.ts';
 import { podOf } from '../testing/rules.ts';
 
 const antiAffinityOf = (pod: PodSpec) =>

@@ -1,4 +1,4 @@
-import type { Engine } from '../../engine/contract.ts';
+import type { Engine } from '../../reconciler/contract.ts';
 import type { NodeFact, PodFact } from '../facts/facts.ts';
 import type { World } from '../world.ts';
 

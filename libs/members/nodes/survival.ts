@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { Condition } from '../../engine/contract.ts';
+import type { Condition } from '../../reconciler/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
-import { neededOf, servesIn } from '../serving.ts';
+import { neededOf, servesIn } from '../facts/serving.ts';
 import { type World, wantedNames } from '../world.ts';
 import { hostOf, isCordoned, leads, nodeOf } from './state.ts';
 

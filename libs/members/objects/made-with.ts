@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { digest } from '../../engine/digest.ts';
+import { digest } from '../../reconciler/digest.ts';
 import type { Template } from '../rules.ts';
 
 /**

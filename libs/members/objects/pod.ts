@@ -1,12 +1,12 @@
-import { sortedJson } from '../../engine/digest.ts';
 import type { KubeObject } from '../../kube/object.ts';
+import { sortedJson } from '../../reconciler/digest.ts';
 import type { Share } from '../backup/job.ts';
 import type { Origin } from '../backup/origin.ts';
 import { jobVolumes, restoringContainers } from '../backup/pod.ts';
 import { type Cluster, memberName } from '../names.ts';
 import { affinityOf } from '../nodes/spread.ts';
 import type { MemberProcess, Rules, Template } from '../rules.ts';
-import { tlsAnnotation } from '../tls.ts';
+import { tlsAnnotation } from '../tls/certificates.ts';
 import { formatMadeWith, madeForAnnotation, madeWithAnnotation, podMadeFor } from './made-with.ts';
 import { groupMark, metadata } from './owned.ts';
 

@@ -1,9 +1,9 @@
 import { isEnding } from '../facts/facts.ts';
-import { hasBegun } from '../notes.ts';
-import { servesIn } from '../serving.ts';
-import { certificateIn, certificateSteps, outdatedUntilMs, unissuedCause } from '../tls.ts';
+import { servesIn } from '../facts/serving.ts';
+import { hasBegun } from '../state.ts';
+import { certificateIn, certificateSteps, outdatedUntilMs, unissuedCause } from '../tls/certificates.ts';
 import type { Decided, Situation, World } from '../world.ts';
-import { renewing } from './order.ts';
+import { renewing } from './ordered-set.ts';
 
 /** So long an issuer may take before anybody is told, in milliseconds. */
 const issuingMs = 5000;

@@ -1,4 +1,4 @@
-import type { Step } from '../../engine/contract.ts';
+import type { Step } from '../../reconciler/contract.ts';
 import type { PodFact } from '../facts/facts.ts';
 import type { TakeConfig } from '../steps/config.ts';
 import type { Situation, World } from '../world.ts';

@@ -1,5 +1,5 @@
-import { groupOf } from '../groups.ts';
 import { memberNumber } from '../names.ts';
+import { groupOf } from '../spec/groups.ts';
 import { type Situation, wantedNames } from '../world.ts';
 
 /**

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Blocked, Step } from '../../engine/contract.ts';
 import { labels } from '../../kube/object.ts';
+import type { Blocked, Step } from '../../reconciler/contract.ts';
+import { passwordLine, passwordSecretName } from '../auth/password.ts';
 import { metadata, ownerReference } from '../objects/owned.ts';
-import { withNotes } from '../outliving.ts';
-import { passwordLine, passwordSecretName } from '../password.ts';
 import type { KeepPassword, SetPassword } from '../steps/password.ts';
+import { withNotes } from '../storage/pvc-retention.ts';
 import type { Decided, Situation, World } from '../world.ts';
 
 /** The password of a cluster: made before its first member, and changed while all of them serve. */

@@ -1,7 +1,8 @@
 import type { ClaimFact, Facts } from '../facts/facts.ts';
-import type { Notes } from '../notes.ts';
+import type { Notes } from '../state.ts';
+import { deletions } from '../steps/deletions.ts';
 import type { Decided } from '../world.ts';
-import { deletions, firstTier } from './death.ts';
+import { firstTier } from './deletion.ts';
 
 /**
  * A tool such as Velero has restored the namespace: all objects are copies, with other uids and without owner references. The PVCs

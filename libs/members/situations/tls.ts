@@ -1,4 +1,4 @@
-import { modeOf, onlyTls } from '../tls-modes.ts';
+import { modeOf, onlyTls } from '../tls/modes.ts';
 import type { Situation } from '../world.ts';
 
 /** All members have come as far as they may before applications know how to connect. No event tells when they do. */

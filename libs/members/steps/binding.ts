@@ -1,15 +1,15 @@
-import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
 import { type KubeObject, type ObjectMeta, resourceTypes } from '../../kube/object.ts';
+import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import {
   type Address,
   bindingEntries,
   changedAtAnnotation,
   isBindingOf,
   portChangedAtAnnotation,
-} from '../binding.ts';
-import { dataOf, entriesOf, passwordSecretName, versionOf } from '../password.ts';
+} from '../auth/binding.ts';
+import { dataOf, entriesOf, passwordSecretName, versionOf } from '../auth/password.ts';
 import type { Rules } from '../rules.ts';
-import type { CertificateFiles } from '../tls.ts';
+import type { CertificateFiles } from '../tls/certificates.ts';
 import { createObject, patchSeen } from './objects.ts';
 
 export interface ApplyBinding {

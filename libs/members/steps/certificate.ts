@@ -1,10 +1,10 @@
 import { type Authority, authorityOf, createAuthority } from '../../certificates/authority.ts';
-import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
 import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
 import { type KubeObject, type ObjectMeta, resourceTypes } from '../../kube/object.ts';
-import { type IssuerRef, issuerAnnotation } from '../issuer.ts';
+import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
+import { dataOf, entriesOf } from '../auth/password.ts';
 import { isMadeFor, isOfEarlier } from '../objects/owned.ts';
-import { dataOf, entriesOf } from '../password.ts';
+import { type IssuerRef, issuerAnnotation } from '../tls/issuer.ts';
 import { createObject, deleteObject, nameTaken, patchSeen } from './objects.ts';
 
 export interface IssueCertificate {

@@ -1,9 +1,9 @@
-import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
-import { digest, sortedJson } from '../../engine/digest.ts';
 import { QuorateError } from '../../errors/catalogue.ts';
 import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
+import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
+import { digest, sortedJson } from '../../reconciler/digest.ts';
 import { configAnnotation, configOutcomeAnnotation } from '../objects/pod.ts';
-import { type MemberTls, tlsAnnotation } from '../tls.ts';
+import { type MemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import { patchSeen } from './objects.ts';
 
 export interface TakeConfig {

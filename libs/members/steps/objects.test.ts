@@ -4,11 +4,11 @@ import { isError } from '../../errors/catalogue.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube, type MemoryKube } from '../../kube/memory-kube.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import { notesAnnotation, parseNotes } from '../notes.ts';
 import { headlessService } from '../objects/services.ts';
+import { notesAnnotation, parseNotes } from '../state.ts';
 import { cluster, podOf, rules } from '../testing/rules.ts';
-import { recordNotes } from './notes.ts';
 import { applyObject, createObject, deleteObject, setLabels } from './objects.ts';
+import { recordNotes } from './state.ts';
 
 const service = headlessService(rules, cluster, rules.template({ version: '1.0.0', pod: {} }));
 const pod = podOf(1);

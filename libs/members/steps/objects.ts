@@ -1,6 +1,6 @@
-import type { ActContext, StepOutcome } from '../../engine/contract.ts';
 import { isError, QuorateError } from '../../errors/catalogue.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
 import { isOfEarlier } from '../objects/owned.ts';
 import { firstStartAnnotation } from '../objects/pod.ts';
 import { annotationsOn } from '../objects/services.ts';

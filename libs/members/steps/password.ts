@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import type { ActContext, StepOutcome } from '../../engine/contract.ts';
 import { isError } from '../../errors/catalogue.ts';
 import { type ObjectMeta, type OwnerReference, resourceTypes } from '../../kube/object.ts';
-import { dataOf, entriesOf } from '../password.ts';
+import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
+import { dataOf, entriesOf } from '../auth/password.ts';
 import { createObject, patchSeen } from './objects.ts';
 
 export interface SetPassword {

@@ -1,17 +1,17 @@
-import type { Step } from '../../engine/contract.ts';
-import { sortedJson } from '../../engine/digest.ts';
+import type { Step } from '../../reconciler/contract.ts';
+import { sortedJson } from '../../reconciler/digest.ts';
 import { originAnnotation } from '../backup/origin.ts';
 import { type ClaimFact, isKept, type PodFact } from '../facts/facts.ts';
-import { templateFor } from '../member-template.ts';
 import { memberName } from '../names.ts';
-import { type Notes, seedNumbers } from '../notes.ts';
-import { memberClaim } from '../objects/claim.ts';
+import { templateFor } from '../objects/member-template.ts';
 import { memberPod } from '../objects/pod.ts';
-import { taken, withNotes } from '../outliving.ts';
+import { memberClaim } from '../objects/pvc.ts';
+import { type Notes, seedNumbers } from '../state.ts';
+import { taken, withNotes } from '../storage/pvc-retention.ts';
 import { claimOf, type World } from '../world.ts';
 import type { SetImage } from './image.ts';
-import type { RecordNotes } from './notes.ts';
 import type { CreateObject, DeleteObject } from './objects.ts';
+import type { RecordNotes } from './state.ts';
 
 /** Makes the steps of a plan: each names what it does and why, and carries what its precondition needs. Pure. */
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ActContext } from '../../engine/contract.ts';
 import { QuorateError } from '../../errors/catalogue.ts';
 import type { Kube } from '../../kube/kube.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
 import { resourceTypes } from '../../kube/object.ts';
+import type { ActContext } from '../../reconciler/contract.ts';
 import { podFact } from '../facts/pod.ts';
 import { rules } from '../testing/rules.ts';
 import { resizePod } from './resize.ts';

@@ -1,6 +1,6 @@
-import type { ActContext, StepAction, StepOutcome } from '../../engine/contract.ts';
 import { isError, messageOf } from '../../errors/catalogue.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
+import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import { madeForAnnotation, madeWithAnnotation } from '../objects/made-with.ts';
 import { fixedSizeAnnotation } from '../objects/pod.ts';
 import type { Rules } from '../rules.ts';

@@ -1,13 +1,10 @@
-import type { StepAction } from '../../engine/contract.ts';
-import { backupType } from '../backup/resource.ts';
-import { createRequest } from '../backup/steps.ts';
-import { restoreType } from '../restore/resource.ts';
+import type { StepAction } from '../../reconciler/contract.ts';
+import { backupType } from '../backup/backup-resource.ts';
+import { restoreType } from '../backup/restore-resource.ts';
 import type { Rules } from '../rules.ts';
 import { applyBinding } from './binding.ts';
 import { changeIssuer, issueCertificate } from './certificate.ts';
-import { keepClaim, takeClaim } from './claims.ts';
 import { setImage } from './image.ts';
-import { recordNotes } from './notes.ts';
 import {
   applyObject,
   createObject,
@@ -18,7 +15,10 @@ import {
   setZone,
 } from './objects.ts';
 import { changePassword, createPassword, keepPassword } from './password.ts';
+import { keepClaim, takeClaim } from './pvcs.ts';
+import { createRequest } from './requests.ts';
 import { resizePod } from './resize.ts';
+import { recordNotes } from './state.ts';
 
 /** The steps on Kubernetes' objects. An engine adds its own, and may put a precondition of its own before one of these. */
 export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import type { Engine, Plan } from '../../engine/contract.ts';
-import { decide, type Given } from '../../engine/decide.ts';
-import { differencesOf } from '../../engine/difference.ts';
-import { redact } from '../../engine/secrets.ts';
+import type { Engine, Plan } from '../../reconciler/contract.ts';
+import { decide, type Given } from '../../reconciler/decide.ts';
+import { differencesOf } from '../../reconciler/difference.ts';
+import { redact } from '../../reconciler/secrets.ts';
 
 /**
  * A plan depends on its facts alone: not on the order in which they were read, nor on the secrets that a record hides.

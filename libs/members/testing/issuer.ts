@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { type Authority, createAuthority, yearFrom } from '../../certificates/authority.ts';
-import type { Plan } from '../../engine/contract.ts';
 import { type KubeObject, resourceTypes } from '../../kube/object.ts';
-import { dataOf, entriesOf } from '../password.ts';
-import { modeOf, onlyTls } from '../tls-modes.ts';
-import type { storyWith } from './story.ts';
+import type { Plan } from '../../reconciler/contract.ts';
+import { dataOf, entriesOf } from '../auth/password.ts';
+import { modeOf, onlyTls } from '../tls/modes.ts';
+import type { storyWith } from './scenario.ts';
 
 /** What an issuer gives for this Certificate, as cert-manager puts it into the Secret. */
 export async function issuedFor(

@@ -1,9 +1,9 @@
 import { canReplace } from '../nodes/state.ts';
 import type { Placement } from '../nodes/survival.ts';
-import type { SimulatedNode } from '../simulate/node.ts';
-import { chosen, drain, nodeDisturbances } from './disturbances.ts';
-import type { Story } from './histories.ts';
-import type { Teller } from './teller.ts';
+import type { SimulatedNode } from '../simulator/node.ts';
+import { chosen, drain, nodeDisturbances } from './faults.ts';
+import type { Teller } from './history-runner.ts';
+import type { Story } from './random-histories.ts';
 
 /** Four nodes in three zones. */
 export function addNodes({ machines }: SimulatedNode, hasLocalVolumes: boolean): void {

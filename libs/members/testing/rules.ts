@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { KubeObject } from '../../kube/object.ts';
 import { memberPod } from '../objects/pod.ts';
-import { podSpec } from '../pod-spec.ts';
 import type { Rules } from '../rules.ts';
+import { podSpec } from '../spec/pod.ts';
 
 const spec = z.object({
   version: z.string(),

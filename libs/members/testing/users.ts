@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MemoryKube } from '../../kube/memory-kube.ts';
 import { resourceTypes } from '../../kube/object.ts';
-import type { AccessFact, Database, User } from '../access.ts';
-import { dataOf } from '../password.ts';
-import { key } from './disturbances.ts';
+import { dataOf } from '../auth/password.ts';
+import type { AccessFact, Database, User } from '../auth/users.ts';
+import { key } from './faults.ts';
 
 /** Users in random histories: each has the name of the Secret with its password. */
 

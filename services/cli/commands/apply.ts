@@ -2,20 +2,20 @@ import type { Command } from 'commander';
 import { engines } from '../../../libs/engines/index.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { applyAsForeseen } from '../../../libs/inspect/forecast/as-forecast.ts';
+import { fieldManager } from '../../../libs/inspect/forecast/edit.ts';
+import type { Foreseen, Looking } from '../../../libs/inspect/forecast/forecast.ts';
+import { type Manifest, readManifests } from '../../../libs/inspect/forecast/manifest.ts';
+import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
+import { paintFor } from '../../../libs/inspect/text/paint.ts';
 import { connectKube, type WatchableKube } from '../../../libs/kube/client.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
-import { findPlace } from '../follow/place.ts';
-import { type End, showProgress } from '../follow/progress.ts';
-import { applyAsForeseen } from '../foresee/as-foreseen.ts';
-import { fieldManager } from '../foresee/edit.ts';
-import type { Foreseen, Looking } from '../foresee/foresee.ts';
-import { type Manifest, readManifests } from '../foresee/manifest.ts';
 import { namespaceFrom } from '../records/arguments.ts';
 import { planEdit } from '../remote/foreseer.ts';
+import { findPlace } from '../remote/place.ts';
 import { confirm } from '../show/confirm.ts';
-import { forecastLines } from '../show/forecast.ts';
 import { logTo } from '../show/log.ts';
-import { paintFor } from '../show/paint.ts';
+import { type End, showProgress } from '../show/progress.ts';
 import { openScreen, type Screen } from '../show/screen.ts';
 
 interface ApplyOptions {

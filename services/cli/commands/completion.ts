@@ -5,10 +5,10 @@ import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { contextNames } from '../../../libs/kube/kubeconfig.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
-import { findPlace } from '../follow/place.ts';
 import { commandFirst } from '../kubectl-flags.ts';
 import { namespaceFrom } from '../records/arguments.ts';
 import { chooseKubeconfig } from '../remote/connect.ts';
+import { findPlace } from '../remote/place.ts';
 
 /** Each asks `quorate __complete WORD…`, whose last line is a directive as kubectl reads it. Without candidates the shell offers files. */
 const scripts: Record<string, string> = {

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { stringify } from 'yaml';
-import { definitionsOf } from '../../../libs/engine/definitions.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { crdOf } from '../../../libs/kube/crd.ts';
+import { definitionsOf } from '../../../libs/reconciler/definitions.ts';
 
 export function addCrd(program: Command): void {
   program

@@ -1,17 +1,17 @@
 import { type Command, Option } from 'commander';
 import type { Bus } from '../../../libs/bus/bus.ts';
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
+import { idOf, keyOf } from '../../../libs/inspect/records/entry.ts';
+import { readRecording } from '../../../libs/inspect/records/file.ts';
+import { followRecords, readRecords } from '../../../libs/inspect/records/live.ts';
+import { inOrder } from '../../../libs/inspect/timeline/timeline.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { kubeFrom, parseSince } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
-import { idOf, keyOf } from '../records/entry.ts';
 import { exportRecords } from '../records/export.ts';
-import { readRecording } from '../records/file.ts';
 import { recordedKey } from '../records/keys.ts';
-import { followRecords, readRecords } from '../records/live.ts';
-import { storyTo } from '../story/show.ts';
-import { inOrder } from '../story/story.ts';
+import { storyTo } from '../show/timeline.ts';
 
 interface EventsOptions {
   namespace?: string;
@@ -29,7 +29,7 @@ const help = `
 Each line is one fact. With -v it tells all that changed, and what each pass saw.
 
 Every line of --json is an object with "type" and "time": "change" (of an object in
-Kubernetes) or "pass" (what one pass saw, decided and did). docs/debugging.md describes
+Kubernetes) or "pass" (what one pass saw, decided and did). docs/operations/debugging.md describes
 their fields.
 
 It reads the records from NATS_URL, the "quorate up" in this folder, or the installed Quorate.

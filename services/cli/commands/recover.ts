@@ -1,21 +1,21 @@
 import type { Command } from 'commander';
-import { type Engine, labelsOf } from '../../../libs/engine/contract.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { engineNames } from '../../../libs/engines/names.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { type Paint, paintFor } from '../../../libs/inspect/text/paint.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
 import type { Kube } from '../../../libs/kube/kube.ts';
 import { type KubeObject, type ResourceType, resourceTypes } from '../../../libs/kube/object.ts';
-import { backupType } from '../../../libs/members/backup/resource.ts';
-import { restoreType } from '../../../libs/members/restore/resource.ts';
+import { backupType } from '../../../libs/members/backup/backup-resource.ts';
+import { restoreType } from '../../../libs/members/backup/restore-resource.ts';
+import { type Engine, labelsOf } from '../../../libs/reconciler/contract.ts';
 import { wait } from '../../../libs/service/backoff.ts';
-import { findPlace } from '../follow/place.ts';
 import { keysFrom, onlyKey } from '../records/keys.ts';
 import { lossOf, type WayOut, waysOut } from '../recover/ways.ts';
+import { findPlace } from '../remote/place.ts';
 import { ask } from '../show/confirm.ts';
-import { type Paint, paintFor } from '../show/paint.ts';
 import { openScreen, type Screen } from '../show/screen.ts';
 
 interface RecoverOptions {

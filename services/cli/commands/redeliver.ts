@@ -1,12 +1,12 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { keyOf } from '../../../libs/inspect/records/entry.ts';
+import { readRecording } from '../../../libs/inspect/records/file.ts';
+import { readRecords } from '../../../libs/inspect/records/live.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { kubeFrom } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
-import { keyOf } from '../records/entry.ts';
-import { readRecording } from '../records/file.ts';
-import { readRecords } from '../records/live.ts';
 import { redeliver } from '../replay/redeliver.ts';
 
 /** The options of `quorate replay` that are about delivering events again. */

@@ -6,8 +6,8 @@ import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { controllerOf, labels, resourceTypes } from '../../../libs/kube/object.ts';
 import { canReplace, replaceAnnotation } from '../../../libs/members/nodes/state.ts';
-import { findPlace } from '../follow/place.ts';
 import { namespaceFrom } from '../records/arguments.ts';
+import { findPlace } from '../remote/place.ts';
 import { confirm } from '../show/confirm.ts';
 
 interface ReplaceOptions {

@@ -1,21 +1,21 @@
 import { createInterface } from 'node:readline/promises';
 import { type Command, Option } from 'commander';
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
 import { plannerOf } from '../../../libs/engines/planners.ts';
+import { readRecording } from '../../../libs/inspect/records/file.ts';
+import { eachDecision, readRecords } from '../../../libs/inspect/records/live.ts';
+import { paintFor } from '../../../libs/inspect/text/paint.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { kubeFrom, parseSince } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
 import { exportRecords } from '../records/export.ts';
-import { readRecording } from '../records/file.ts';
 import { recordedKey } from '../records/keys.ts';
-import { eachDecision, readRecords } from '../records/live.ts';
 import { resultsJson, surveyJson } from '../replay/json.ts';
 import { detailLines, reportLines } from '../replay/lines.ts';
 import { findAt, type Result, replayAll } from '../replay/results.ts';
 import { survey, surveyLines } from '../replay/survey.ts';
-import { paintFor } from '../show/paint.ts';
 import { printLines } from '../show/screen.ts';
 import { addRedelivery, type RedeliverOptions, redeliverRecords } from './redeliver.ts';
 

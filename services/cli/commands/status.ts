@@ -2,18 +2,18 @@ import type { Command } from 'commander';
 import { engines } from '../../../libs/engines/index.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
+import type { ClusterView } from '../../../libs/inspect/fleet/cluster.ts';
+import { followClusters, readClusters } from '../../../libs/inspect/fleet/clusters.ts';
+import { followDecisions, readDecisions } from '../../../libs/inspect/fleet/decisions.ts';
+import { createClusterState } from '../../../libs/inspect/fleet/state.ts';
+import { paintFor } from '../../../libs/inspect/text/paint.ts';
+import { clusterLines } from '../../../libs/inspect/text/table.ts';
 import { connectKube, type WatchableKube } from '../../../libs/kube/client.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
-import { followClusters, readClusters } from '../follow/clusters.ts';
-import { followDecisions, readDecisions } from '../follow/decisions.ts';
-import { findPlace } from '../follow/place.ts';
-import { createClusterState } from '../follow/state.ts';
 import { keysFrom } from '../records/keys.ts';
-import type { ClusterView } from '../show/cluster.ts';
+import { findPlace } from '../remote/place.ts';
 import { logTo } from '../show/log.ts';
-import { paintFor } from '../show/paint.ts';
 import { openScreen } from '../show/screen.ts';
-import { clusterLines } from '../show/table.ts';
 
 interface StatusOptions {
   namespace?: string;

@@ -6,11 +6,12 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
-import { decodeRecording } from '../../../libs/engine/recording.ts';
 import { isError } from '../../../libs/errors/catalogue.ts';
+import { type Place } from '../../../libs/inspect/fleet/place.ts';
+import { decodeRecording } from '../../../libs/reconciler/recording.ts';
 import { readConfig, settings } from '../../../libs/service/config.ts';
-import { findPlace, type Place } from '../follow/place.ts';
 import { installed } from '../remote/connect.ts';
+import { findPlace } from '../remote/place.ts';
 import { logTo } from '../show/log.ts';
 
 interface UiOptions {
@@ -27,7 +28,7 @@ interface UiOptions {
 const help = `
 It shows the "quorate up" that runs in this folder, or the Quorate that is installed where
 your kubeconfig leads. It listens on this machine alone, and the address that it prints is
-its key. docs/console.md tells the rest.
+its key. docs/operations/console.md tells the rest.
 
 Examples:
   quorate ui

@@ -1,31 +1,31 @@
 import type { Command } from 'commander';
-import type { Engine } from '../../../libs/engine/contract.ts';
-import { databases } from '../../../libs/engines/index.ts';
-import { engineNames } from '../../../libs/engines/names.ts';
-import { connectKube } from '../../../libs/kube/client.ts';
-import { apiVersionOf, type KubeObject } from '../../../libs/kube/object.ts';
 import {
   clusterFact,
   editedTo,
   isBehind,
   overreach,
   versionOf,
-} from '../../../libs/members/upgrade/clusters.ts';
-import { chosenClusters } from '../../../libs/members/upgrade/observe.ts';
+} from '../../../libs/controllers/upgrade/clusters.ts';
+import { chosenClusters } from '../../../libs/controllers/upgrade/observe.ts';
 import {
   type UpgradeSpec,
   upgradeSpec,
   upgradeType,
   waveEnds,
-} from '../../../libs/members/upgrade/resource.ts';
-import { compareVersions } from '../../../libs/members/versions.ts';
-import { findPlace } from '../follow/place.ts';
-import type { Looking } from '../foresee/foresee.ts';
+} from '../../../libs/controllers/upgrade/resource.ts';
+import { databases } from '../../../libs/engines/index.ts';
+import { engineNames } from '../../../libs/engines/names.ts';
+import type { Looking } from '../../../libs/inspect/forecast/forecast.ts';
+import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
+import { paintFor } from '../../../libs/inspect/text/paint.ts';
+import { connectKube } from '../../../libs/kube/client.ts';
+import { apiVersionOf, type KubeObject } from '../../../libs/kube/object.ts';
+import { compareVersions } from '../../../libs/members/spec/versions.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
 import { namespaceFrom } from '../records/arguments.ts';
 import { planEdit } from '../remote/foreseer.ts';
+import { findPlace } from '../remote/place.ts';
 import { confirm } from '../show/confirm.ts';
-import { forecastLines } from '../show/forecast.ts';
-import { paintFor } from '../show/paint.ts';
 import { printLines } from '../show/screen.ts';
 
 interface UpgradeOptions {

@@ -4,14 +4,15 @@ import { usageSubject } from '../../../libs/bus/subjects.ts';
 import { refuseNewer } from '../../../libs/compat/format.ts';
 import { databases } from '../../../libs/engines/index.ts';
 import { isError, messageOf } from '../../../libs/errors/catalogue.ts';
+import { type Place } from '../../../libs/inspect/fleet/place.ts';
+import { align } from '../../../libs/inspect/text/table.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
-import { readAs } from '../../../libs/members/backup/notes.ts';
-import { type Holding, readHoldings } from '../../../libs/members/usage/holdings.ts';
-import { usageSample } from '../../../libs/members/usage/sample.ts';
-import { findPlace, type Place } from '../follow/place.ts';
+import { readAs } from '../../../libs/members/backup/state.ts';
+import { type Holding, readHoldings } from '../../../libs/usage/holdings.ts';
+import { usageSample } from '../../../libs/usage/sample.ts';
 import { parseSince } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
-import { align } from '../show/table.ts';
+import { findPlace } from '../remote/place.ts';
 import { type Account, account, hourMs, type Wanted } from '../usage/account.ts';
 import { cellsOf, gapLine } from '../usage/lines.ts';
 
@@ -27,7 +28,7 @@ interface UsageOptions {
 }
 
 const help = `
-It adds up the samples that workers take (docs/usage.md). For times without samples it counts
+It adds up the samples that workers take (docs/operations/usage.md). For times without samples it counts
 what Kubernetes still has. It names these gaps on standard error, and what was not measured.
 
 Examples:

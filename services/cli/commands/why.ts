@@ -1,22 +1,22 @@
 import type { Command } from 'commander';
 import type { Bus } from '../../../libs/bus/bus.ts';
 import { objectFilter, parseEventSubject } from '../../../libs/bus/subjects.ts';
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { exampleCluster } from '../../../libs/engines/names.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { keyOf, keyOfSubject } from '../../../libs/inspect/records/entry.ts';
+import { readRecording } from '../../../libs/inspect/records/file.ts';
+import { readRecords } from '../../../libs/inspect/records/live.ts';
+import { paintFor } from '../../../libs/inspect/text/paint.ts';
+import { historyOf } from '../../../libs/inspect/timeline/history.ts';
+import { pluralOf, shownName } from '../../../libs/inspect/timeline/objects.ts';
+import { answerLines } from '../../../libs/inspect/timeline/tree.ts';
+import { toldOnce, whyCondition, whyObject } from '../../../libs/inspect/timeline/why.ts';
 import { type ClusterKey, formatKey, parseKey } from '../../../libs/kube/key.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { kubeFrom, namespaceFrom } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
-import { keyOf, keyOfSubject } from '../records/entry.ts';
-import { readRecording } from '../records/file.ts';
 import { recordedKey } from '../records/keys.ts';
-import { readRecords } from '../records/live.ts';
-import { paintFor } from '../show/paint.ts';
 import { printLines } from '../show/screen.ts';
-import { historyOf } from '../story/history.ts';
-import { pluralOf, shownName } from '../story/objects.ts';
-import { answerLines } from '../story/tree.ts';
-import { toldOnce, whyCondition, whyObject } from '../story/why.ts';
 
 interface WhyOptions {
   namespace?: string;

@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import type { Engine } from '../../../libs/engine/contract.ts';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
 
 export interface Kubectl {
   path: string;

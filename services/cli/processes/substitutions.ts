@@ -1,6 +1,6 @@
 import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
 import { type WatchOptions, watchObjects } from '../../../libs/kube/watch.ts';
-import { isSameVersion } from '../../../libs/members/versions.ts';
+import { isSameVersion } from '../../../libs/members/spec/versions.ts';
 import { runsAnnotation } from '../../../libs/sandbox/node/binding.ts';
 import { parseReference } from '../../../libs/sandbox/node/images.ts';
 

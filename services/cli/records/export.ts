@@ -1,7 +1,7 @@
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
+import { writeRecording } from '../../../libs/inspect/records/file.ts';
+import { inOrder } from '../../../libs/inspect/timeline/timeline.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
-import { inOrder } from '../story/story.ts';
-import { writeRecording } from './file.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 
 export interface Exported {
   kube: string;

@@ -3,11 +3,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { Engine } from '../../../libs/engine/contract.ts';
 import { engines } from '../../../libs/engines/index.ts';
+import { writeRecording } from '../../../libs/inspect/records/file.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
 import { toyEngine } from '../../../test/pipeline/engine/engine.ts';
-import { writeRecording } from './file.ts';
 import { recordedKey } from './keys.ts';
 
 test('a bare name is the one cluster of that name that is recorded, whichever engine it is of', async (t) => {

@@ -1,10 +1,10 @@
 import { engines } from '../../../libs/engines/index.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { readRecording } from '../../../libs/inspect/records/file.ts';
+import { isRecorded } from '../../../libs/inspect/records/live.ts';
 import { type ClusterKey, formatKey, parseKey } from '../../../libs/kube/key.ts';
 import { kubeFrom, namespaceFrom } from './arguments.ts';
 import { withBus } from './connection.ts';
-import { readRecording } from './file.ts';
-import { isRecorded } from './live.ts';
 
 /**
  * The clusters that a person may mean by what they typed: `<engine>/<namespace>/<name>`; `<engine>/<name>` in the namespace

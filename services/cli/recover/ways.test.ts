@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { acceptLossAnnotation } from '../../../libs/engine/blocked.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { acceptLossAnnotation } from '../../../libs/reconciler/blocked.ts';
 import { lossOf, waysOut } from './ways.ts';
 
 const now = new Date('2026-12-18T09:00:00Z');

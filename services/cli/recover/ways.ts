@@ -1,8 +1,8 @@
-import { acceptLossAnnotation, type StandingBlock } from '../../../libs/engine/blocked.ts';
-import type { Engine } from '../../../libs/engine/contract.ts';
 import { apiVersionOf, type KubeCondition, type KubeObject, labels } from '../../../libs/kube/object.ts';
-import { type BackupSpec, backupType } from '../../../libs/members/backup/resource.ts';
-import { restoreType } from '../../../libs/members/restore/resource.ts';
+import { type BackupSpec, backupType } from '../../../libs/members/backup/backup-resource.ts';
+import { restoreType } from '../../../libs/members/backup/restore-resource.ts';
+import { acceptLossAnnotation, type StandingBlock } from '../../../libs/reconciler/blocked.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
 
 /** How a cluster can go on of which too much is lost. Quorate carries out each way step by step, when a person asks for it. Pure. */
 

@@ -1,8 +1,13 @@
-import type { Engine } from '../../../libs/engine/contract.ts';
 import { isError } from '../../../libs/errors/catalogue.ts';
+import {
+  type Foreseen,
+  foreseeDeletion,
+  foreseeEdit,
+  type Looking,
+} from '../../../libs/inspect/forecast/forecast.ts';
+import type { Manifest } from '../../../libs/inspect/forecast/manifest.ts';
 import type { ClusterKey } from '../../../libs/kube/key.ts';
-import { type Foreseen, foreseeDeletion, foreseeEdit, type Looking } from '../foresee/foresee.ts';
-import type { Manifest } from '../foresee/manifest.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
 import { installed } from './connect.ts';
 
 /** A forecast asks the members, which a laptop cannot reach. So it is made in the installed Quorate, if the user may exec there. */

@@ -1,12 +1,12 @@
 import { engines } from '../../../libs/engines/index.ts';
 import { isError, messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
+import type { Foreseen } from '../../../libs/inspect/forecast/forecast.ts';
+import type { Manifest } from '../../../libs/inspect/forecast/manifest.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
 import type { ReadableKube } from '../../../libs/kube/kube.ts';
 import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
 import type { Log } from '../../../libs/service/log.ts';
 import { createTurns } from '../../../libs/service/turns.ts';
-import type { Foreseen } from '../foresee/foresee.ts';
-import type { Manifest } from '../foresee/manifest.ts';
 import { execIn, forwardPort } from './kubectl.ts';
 import { findLease, isHeldBy } from './leader.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readDecision } from '../../../libs/engine/decision.ts';
-import { plain } from '../show/paint.ts';
+import { plain } from '../../../libs/inspect/text/paint.ts';
+import { readDecision } from '../../../libs/reconciler/decision.ts';
 import { detailLines, reportLines } from './lines.ts';
 import { findAt, type Result, replayAll } from './results.ts';
 

@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
-import { blockedBy, type Decision } from '../../../libs/engine/decision.ts';
-import type { Difference } from '../../../libs/engine/difference.ts';
-import type { Paint } from '../show/paint.ts';
+import type { Paint } from '../../../libs/inspect/text/paint.ts';
+import { blockedBy, type Decision } from '../../../libs/reconciler/decision.ts';
+import type { Difference } from '../../../libs/reconciler/difference.ts';
 import type { Result } from './results.ts';
 
 /** What a replay found, as lines for people. Pure. */

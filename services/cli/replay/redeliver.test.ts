@@ -2,10 +2,12 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { parseEvent } from '../../../libs/bus/envelope.ts';
-import { readRecording } from '../records/file.ts';
+import { readRecording } from '../../../libs/inspect/records/file.ts';
 import { redeliveriesOf } from './redeliver.ts';
 
-const { entries } = await readRecording(join(import.meta.dirname, '../story/testing/pod-replaced.quorate'));
+const { entries } = await readRecording(
+  join(import.meta.dirname, '../../../libs/inspect/timeline/testing/pod-replaced.quorate'),
+);
 
 test('events come again in their order and pace, as events of ids of their own, marked and for the kube at hand', () => {
   const again = redeliveriesOf(entries, 'other', 'run');

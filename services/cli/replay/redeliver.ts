@@ -3,10 +3,10 @@ import { createInterface } from 'node:readline/promises';
 import type { Bus } from '../../../libs/bus/bus.ts';
 import { type EventEnvelope, parseEvent } from '../../../libs/bus/envelope.ts';
 import { type EventParts, parseEventSubject } from '../../../libs/bus/subjects.ts';
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
+import { nameOf } from '../../../libs/inspect/timeline/objects.ts';
+import { inOrder } from '../../../libs/inspect/timeline/timeline.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { wait } from '../../../libs/service/backoff.ts';
-import { nameOf } from '../story/objects.ts';
-import { inOrder } from '../story/story.ts';
 
 /** An event that happened, on its way through the pipeline once more. */
 export interface Redelivery {

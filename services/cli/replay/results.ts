@@ -1,7 +1,7 @@
-import type { Decision } from '../../../libs/engine/decision.ts';
-import { type Replayed, replay } from '../../../libs/engine/replay.ts';
 import { plannerOf } from '../../../libs/engines/planners.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
+import { type Replayed, replay } from '../../../libs/reconciler/replay.ts';
 
 export interface Result {
   decision: Decision;

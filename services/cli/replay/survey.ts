@@ -1,6 +1,6 @@
-import type { Planner } from '../../../libs/engine/decide.ts';
-import type { Decision } from '../../../libs/engine/decision.ts';
-import type { Paint } from '../show/paint.ts';
+import type { Paint } from '../../../libs/inspect/text/paint.ts';
+import type { Planner } from '../../../libs/reconciler/decide.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
 import { resultLines } from './lines.ts';
 import { type Result, replayAll } from './results.ts';
 

@@ -1,6 +1,6 @@
-import type { Decision } from '../../../libs/engine/decision.ts';
-import type { ClusterView } from './cluster.ts';
-import type { Paint } from './paint.ts';
+import type { ClusterView } from '../../../libs/inspect/fleet/cluster.ts';
+import type { Paint } from '../../../libs/inspect/text/paint.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
 
 /** What changed between two views of all clusters, one line each: phases, members, conditions. Pure. */
 export function changeLines(before: readonly ClusterView[], after: readonly ClusterView[]): string[] {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import type { Decision } from '../../../libs/engine/decision.ts';
+import { type ClusterView, viewCluster } from '../../../libs/inspect/fleet/cluster.ts';
+import { plain } from '../../../libs/inspect/text/paint.ts';
+import { clusterLines } from '../../../libs/inspect/text/table.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
 import { changeLines, stepLines } from './changes.ts';
-import { type ClusterView, viewCluster } from './cluster.ts';
-import { plain } from './paint.ts';
-import { clusterLines } from './table.ts';
 import { howToReach } from './things-to-try.ts';
 
 const holds = (type: string, message = '') => ({ type, status: 'True', reason: 'Because', message });

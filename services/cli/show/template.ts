@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
-import type { Engine } from '../../../libs/engine/contract.ts';
 import { type Schema, structuralSchemaOf } from '../../../libs/kube/schema.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
 
 const columns = 100;
 

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import type { Example } from '../../../libs/engine/example.ts';
+import type { Example } from '../../../libs/reconciler/example.ts';
 
 /** Where kubectl was found, and whether the user's own shell would find that one too. */
 export interface KubectlPlace {

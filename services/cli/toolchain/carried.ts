@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { openPromise } from 'yauzl';
-import { cacheFolder } from '../cache.ts';
+import { cacheFolder } from '../../../libs/service/cache.ts';
 
 const run = promisify(execFile);
 

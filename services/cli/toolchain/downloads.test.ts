@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { test } from 'node:test';
-import { freshFolder } from '../../../test/command.ts';
+import { freshFolder } from '../../../test/support/command.ts';
 import { fetchFile, fetchFiles } from './downloads.ts';
 
 const sha256 = createHash('sha256').update('a jar').digest('hex');

@@ -8,11 +8,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { createZstdDecompress } from 'node:zlib';
 import { openPromise } from 'yauzl';
-import { digest } from '../../../libs/engine/digest.ts';
-import type { Downloads } from '../../../libs/engine/servers.ts';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
+import { digest } from '../../../libs/reconciler/digest.ts';
+import type { Downloads } from '../../../libs/reconciler/sandbox-programs.ts';
+import { cacheFolder } from '../../../libs/service/cache.ts';
 import { createTurns } from '../../../libs/service/turns.ts';
-import { cacheFolder } from '../cache.ts';
 
 const run = promisify(execFile);
 

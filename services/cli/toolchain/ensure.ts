@@ -1,5 +1,5 @@
-import type { Servers } from '../../../libs/engine/servers.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import type { Servers } from '../../../libs/reconciler/sandbox-programs.ts';
 import { download, folderOf, isDownloaded } from './downloads.ts';
 import { findPrograms } from './find.ts';
 import { installedVersion } from './images.ts';

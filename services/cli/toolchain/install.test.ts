@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { freshFolder } from '../../../test/command.ts';
+import { freshFolder } from '../../../test/support/command.ts';
 import { findPrivilege, installPackages } from './install.ts';
 
 test('sudo is not run before the user agrees, and what it prints is held back', async (t) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { amountsOf, type UsageSample } from '../../../libs/members/usage/sample.ts';
+import { amountsOf, type UsageSample } from '../../../libs/usage/sample.ts';
 import { account, hourMs } from './account.ts';
 import { cellsOf, gapLine } from './lines.ts';
 

@@ -1,11 +1,5 @@
-import type { Holding } from '../../../libs/members/usage/holdings.ts';
-import {
-  type Meter,
-  meters,
-  overdueAtMs,
-  sum,
-  type UsageSample,
-} from '../../../libs/members/usage/sample.ts';
+import type { Holding } from '../../../libs/usage/holdings.ts';
+import { type Meter, meters, overdueAtMs, sum, type UsageSample } from '../../../libs/usage/sample.ts';
 
 /** What was held for how long, from samples, and between them from what Kubernetes still has. Pure. */
 

@@ -1,4 +1,4 @@
-import { type Measure, measures, meterOf } from '../../../libs/members/usage/sample.ts';
+import { type Measure, measures, meterOf } from '../../../libs/usage/sample.ts';
 import { type Account, type Gap, hourMs, type Row } from './account.ts';
 
 /** An account as cells and sentences. Pure. */

@@ -1,6 +1,6 @@
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
+import type { Foreseen } from '../../../libs/inspect/forecast/forecast.ts';
 import type { Schema } from '../../../libs/kube/schema.ts';
-import type { Foreseen } from '../../cli/foresee/foresee.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import type { Picture } from './picture.ts';
 
 /** What the server answers the page. */

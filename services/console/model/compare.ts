@@ -1,8 +1,8 @@
-import { behindText } from '../../../libs/engine/behind.ts';
-import type { KnownCluster } from '../../cli/follow/state.ts';
-import { marginText } from '../../cli/show/forecast.ts';
-import { differences } from '../../cli/story/differences.ts';
-import { shown } from '../../cli/story/words.ts';
+import type { KnownCluster } from '../../../libs/inspect/fleet/state.ts';
+import { marginText } from '../../../libs/inspect/forecast/text.ts';
+import { differences } from '../../../libs/inspect/timeline/differences.ts';
+import { shown } from '../../../libs/inspect/timeline/text.ts';
+import { behindText } from '../../../libs/reconciler/lag.ts';
 import { type Member, pictureOf } from './picture.ts';
 
 /** One point in which a cluster differs between two moments. */

@@ -1,6 +1,6 @@
-import { blockedBy, type Decision, type StepRecord } from '../../../libs/engine/decision.ts';
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
-import { nameOf } from '../../cli/story/objects.ts';
+import { nameOf } from '../../../libs/inspect/timeline/objects.ts';
+import { blockedBy, type Decision, type StepRecord } from '../../../libs/reconciler/decision.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { hasHappened, isDeletion, isOfResource, momentAt, objectIn, type Past } from './past.ts';
 import { needOf, type Tone, tones } from './picture.ts';
 

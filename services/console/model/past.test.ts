@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { idOf } from '../../cli/records/entry.ts';
-import { readRecording } from '../../cli/records/file.ts';
-import { createTeller, inOrder } from '../../cli/story/story.ts';
+import { idOf } from '../../../libs/inspect/records/entry.ts';
+import { readRecording } from '../../../libs/inspect/records/file.ts';
+import { createTeller, inOrder } from '../../../libs/inspect/timeline/timeline.ts';
 import { emptyPast, pastWith, storyAt } from './past.ts';
 import { why } from './why.ts';
 
 const { entries } = await readRecording(
-  join(import.meta.dirname, '../../cli/story/testing/pod-replaced.quorate'),
+  join(import.meta.dirname, '../../../libs/inspect/timeline/testing/pod-replaced.quorate'),
 );
 const past = pastWith(emptyPast('etcd/default/db'), entries);
 

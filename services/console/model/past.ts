@@ -1,12 +1,12 @@
 import { parseEventSubject } from '../../../libs/bus/subjects.ts';
-import type { Decision } from '../../../libs/engine/decision.ts';
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
 import { plannerOf } from '../../../libs/engines/planners.ts';
+import type { KnownCluster } from '../../../libs/inspect/fleet/state.ts';
+import { idOf } from '../../../libs/inspect/records/entry.ts';
+import { createTeller, type StoryEntry, timedInOrder } from '../../../libs/inspect/timeline/timeline.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
-import type { KnownCluster } from '../../cli/follow/state.ts';
-import { idOf } from '../../cli/records/entry.ts';
-import { createTeller, type StoryEntry, timedInOrder } from '../../cli/story/story.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 
 /**
  * The records of one cluster in their order. A moment is the index of a record. Nothing is told of a record before somebody looks

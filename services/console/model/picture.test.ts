@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../../libs/engine/contract.ts';
-import { forecast, spareOf } from '../../../libs/engine/forecast.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { createMemoryKube } from '../../../libs/kube/memory-kube.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
+import { forecast, spareOf } from '../../../libs/reconciler/forecast.ts';
 import { byNeed, gonePicture, needOf } from './picture.ts';
 
 /** The facts of a new cluster of three that has come to rest in a simulated world. */

@@ -1,11 +1,11 @@
-import type { StandingBlock } from '../../../libs/engine/blocked.ts';
-import type { Condition, Margin, Tie } from '../../../libs/engine/contract.ts';
-import type { Planner } from '../../../libs/engine/decide.ts';
-import { spareOf } from '../../../libs/engine/forecast.ts';
 import { plannerOf } from '../../../libs/engines/planners.ts';
+import { type ClusterView, type MemberView, viewCluster } from '../../../libs/inspect/fleet/cluster.ts';
+import { factsOf, type KnownCluster, rolesOf } from '../../../libs/inspect/fleet/state.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { factsOf, type KnownCluster, rolesOf } from '../../cli/follow/state.ts';
-import { type ClusterView, type MemberView, viewCluster } from '../../cli/show/cluster.ts';
+import type { StandingBlock } from '../../../libs/reconciler/blocked.ts';
+import type { Condition, Margin, Tie } from '../../../libs/reconciler/contract.ts';
+import type { Planner } from '../../../libs/reconciler/decide.ts';
+import { spareOf } from '../../../libs/reconciler/forecast.ts';
 
 /** A cluster at one moment, as the console draws it: the present, or a moment of its records. Pure. */
 export interface Picture extends Pick<ClusterView, 'version' | 'lastPass'> {

@@ -1,11 +1,11 @@
-import type { RecordingEntry } from '../../../libs/engine/recording.ts';
+import { type Cause, causeOf } from '../../../libs/inspect/timeline/cause.ts';
+import { type History, historyOf } from '../../../libs/inspect/timeline/history.ts';
+import { shortId } from '../../../libs/inspect/timeline/lines.ts';
+import { type Change, nameOf } from '../../../libs/inspect/timeline/objects.ts';
+import type { Branch } from '../../../libs/inspect/timeline/tree.ts';
+import { type Answer, toldOnce, whyCondition, whyObject } from '../../../libs/inspect/timeline/why.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
-import { type Cause, causeOf } from '../../cli/story/cause.ts';
-import { type History, historyOf } from '../../cli/story/history.ts';
-import { shortId } from '../../cli/story/lines.ts';
-import { type Change, nameOf } from '../../cli/story/objects.ts';
-import type { Branch } from '../../cli/story/tree.ts';
-import { type Answer, toldOnce, whyCondition, whyObject } from '../../cli/story/why.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { isOfResource, lastOfEach, objectIn, type Past, storyAt } from './past.ts';
 
 /** What a click asks, answered by the code of `quorate why`. Pure. */

@@ -1,14 +1,14 @@
 import type { Bus } from '../../../libs/bus/bus.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { fieldManager } from '../../../libs/inspect/forecast/edit.ts';
+import { type Foreseen, foreseeEdit } from '../../../libs/inspect/forecast/forecast.ts';
+import type { Manifest } from '../../../libs/inspect/forecast/manifest.ts';
+import { eachRecord, followRecords } from '../../../libs/inspect/records/live.ts';
 import { type ConnectOptions, connectKube } from '../../../libs/kube/client.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
 import { structuralSchemaOf } from '../../../libs/kube/schema.ts';
 import { wait } from '../../../libs/service/backoff.ts';
-import { fieldManager } from '../../cli/foresee/edit.ts';
-import { type Foreseen, foreseeEdit } from '../../cli/foresee/foresee.ts';
-import type { Manifest } from '../../cli/foresee/manifest.ts';
-import { eachRecord, followRecords } from '../../cli/records/live.ts';
 import type { Address, Cluster, ClustersLine, Editable, RecordsLine } from '../model/answers.ts';
 import { hasMembers } from '../model/picture.ts';
 import { applyEdit, type Editing, planEdit, resourceText } from './edits.ts';

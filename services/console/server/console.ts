@@ -1,10 +1,10 @@
 import { type Bus, connectBus } from '../../../libs/bus/bus.ts';
+import type { Place } from '../../../libs/inspect/fleet/place.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { serveKubes } from '../../../libs/kube/registered/serve.ts';
 import { natsAccess } from '../../../libs/service/access.ts';
 import { natsSettings, readConfig } from '../../../libs/service/config.ts';
 import type { Log } from '../../../libs/service/log.ts';
-import type { Place } from '../../cli/follow/place.ts';
 import { apiOf, type Sources } from './api.ts';
 import { createFleet } from './fleet.ts';
 import { serveConsole } from './http.ts';

@@ -1,19 +1,19 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { stringify } from 'yaml';
-import type { Engine } from '../../../libs/engine/contract.ts';
-import { withoutSecrets } from '../../../libs/engine/quoted-secrets.ts';
-import { redact, unredact } from '../../../libs/engine/secrets.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import { applyAsForeseen } from '../../../libs/inspect/forecast/as-forecast.ts';
+import { ownOf } from '../../../libs/inspect/forecast/edit.ts';
+import type { Foreseen } from '../../../libs/inspect/forecast/forecast.ts';
+import { type Manifest, parseManifests } from '../../../libs/inspect/forecast/manifest.ts';
+import { forecastLines } from '../../../libs/inspect/forecast/text.ts';
+import { plain } from '../../../libs/inspect/text/paint.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { type ClusterKey, formatKey } from '../../../libs/kube/key.ts';
 import type { Kube } from '../../../libs/kube/kube.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { applyAsForeseen } from '../../cli/foresee/as-foreseen.ts';
-import { ownOf } from '../../cli/foresee/edit.ts';
-import type { Foreseen } from '../../cli/foresee/foresee.ts';
-import { type Manifest, parseManifests } from '../../cli/foresee/manifest.ts';
-import { forecastLines } from '../../cli/show/forecast.ts';
-import { plain } from '../../cli/show/paint.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
+import { withoutSecrets } from '../../../libs/reconciler/quoted-secrets.ts';
+import { redact, unredact } from '../../../libs/reconciler/secrets.ts';
 import type { Planned } from '../model/answers.ts';
 
 /** Edits of a resource whose secrets the page never has: it gets tokens, and the secrets are put back here. */

@@ -1,13 +1,17 @@
 import { engineOf, engines } from '../../../libs/engines/index.ts';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
+import { followClusters, readClusters } from '../../../libs/inspect/fleet/clusters.ts';
+import { followDecisions } from '../../../libs/inspect/fleet/decisions.ts';
+import {
+  type ClusterState,
+  createClusterState,
+  type KnownCluster,
+} from '../../../libs/inspect/fleet/state.ts';
 import type { WatchableKube } from '../../../libs/kube/client.ts';
 import { formatKey } from '../../../libs/kube/key.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { backupResource } from '../../../libs/members/backup/resource.ts';
+import { backupResource } from '../../../libs/members/backup/backup-resource.ts';
 import type { Log } from '../../../libs/service/log.ts';
-import { followClusters, readClusters } from '../../cli/follow/clusters.ts';
-import { followDecisions } from '../../cli/follow/decisions.ts';
-import { type ClusterState, createClusterState, type KnownCluster } from '../../cli/follow/state.ts';
 import { type Cluster, type KeptBackup, nameOf } from '../model/answers.ts';
 import { hasMembers, pictureOf } from '../model/picture.ts';
 

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { cacheFolder } from '../../cli/cache.ts';
+import { cacheFolder } from '../../../libs/service/cache.ts';
 
 /** Where the image has the page. A checkout has none. */
 const built = join(import.meta.dirname, '../page.html');

@@ -3,7 +3,7 @@ import { engineOf } from '../../../libs/engines/index.ts';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import type { Right, WatchableKube } from '../../../libs/kube/client.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
-import { backupResource } from '../../../libs/members/backup/resource.ts';
+import { backupResource } from '../../../libs/members/backup/backup-resource.ts';
 import { createTurns, type InTurn } from '../../../libs/service/turns.ts';
 import type { Address } from '../model/answers.ts';
 

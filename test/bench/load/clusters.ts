@@ -6,7 +6,7 @@ import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
 import { engineName } from '../../pipeline/engine/plan.ts';
 import { toy, toyType } from '../../pipeline/engine/resource.ts';
 import type { Stand } from '../../pipeline/stand.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { inParallel } from './parallel.ts';
 
 /**

@@ -3,7 +3,7 @@ import { connectBus } from '../../../libs/bus/bus.ts';
 import { createLog } from '../../../libs/service/log.ts';
 import { toyType } from '../../pipeline/engine/resource.ts';
 import type { Stand } from '../../pipeline/stand.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { percentile } from '../report.ts';
 import type { Cluster } from './clusters.ts';
 import { inParallel } from './parallel.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Stand } from '../../pipeline/stand.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import type { Cluster } from './clusters.ts';
 
 const drainLimitMs = 600_000;

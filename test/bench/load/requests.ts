@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { sumOf } from '../../metrics.ts';
 import type { Stand } from '../../pipeline/stand.ts';
+import { sumOf } from '../../support/metrics.ts';
 import { untilResting } from './passes.ts';
 
 const hourMs = 3_600_000;

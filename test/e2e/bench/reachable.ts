@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { connect } from 'node:net';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { agentImage } from './agent.ts';
 import { testNamespaceLabels } from './bench.ts';
 import type { Kubectl } from './kubectl.ts';

@@ -1,9 +1,9 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Servers } from '../../../libs/engine/servers.ts';
-import { olderVersion } from '../../etcd-versions.ts';
-import { until } from '../../wait.ts';
+import type { Servers } from '../../../libs/reconciler/sandbox-programs.ts';
+import { olderVersion } from '../../support/etcd-versions.ts';
+import { until } from '../../support/wait.ts';
 import { agentNode } from './agent.ts';
 import { type Bench, testNamespaceLabels } from './bench.ts';
 import { clusterOperator } from './cluster.ts';

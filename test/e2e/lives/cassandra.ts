@@ -1,13 +1,18 @@
 import assert from 'node:assert/strict';
-import { patiently } from '../../../libs/engines/cassandra/backup/patient.ts';
-import type { CassandraSaid } from '../../../libs/engines/cassandra/said.ts';
-import { servers } from '../../../libs/engines/cassandra/servers.ts';
-import { openSession, type Session, textOf, type Value } from '../../../libs/engines/cassandra/session.ts';
+import { patiently } from '../../../libs/engines/cassandra/backup/retry.ts';
+import {
+  openSession,
+  type Session,
+  textOf,
+  type Value,
+} from '../../../libs/engines/cassandra/client/session.ts';
+import type { CassandraSaid } from '../../../libs/engines/cassandra/facts.ts';
+import { servers } from '../../../libs/engines/cassandra/sandbox-programs.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
-import type { TrustedName } from '../../../libs/members/credentials.ts';
+import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
+import { entriesOf } from '../../../libs/members/auth/password.ts';
 import type { Facts } from '../../../libs/members/facts/facts.ts';
-import { entriesOf } from '../../../libs/members/password.ts';
-import type { Store } from '../../writer.ts';
+import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import { conditionOf } from '../stage.ts';
 import { cpuShare } from './cpu-share.ts';

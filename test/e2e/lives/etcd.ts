@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { connectEtcd } from '../../../libs/engines/etcd/client/client.ts';
-import { newerVersion, olderVersion } from '../../etcd-versions.ts';
+import { newerVersion, olderVersion } from '../../support/etcd-versions.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Life } from './life.ts';
 

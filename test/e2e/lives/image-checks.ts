@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { openSession } from '../../../libs/engines/cassandra/session.ts';
-import { entriesOf } from '../../../libs/members/password.ts';
+import { openSession } from '../../../libs/engines/cassandra/client/session.ts';
+import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { conditionOf } from '../stage.ts';
 import { containerOf } from '../watched.ts';
 import { addressesOf, type Living } from './living.ts';

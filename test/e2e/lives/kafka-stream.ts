@@ -8,10 +8,10 @@ import {
   NumericMap,
   produceV9,
 } from '@platformatic/kafka';
-import { messagesIn } from '../../../libs/engines/kafka/messages.ts';
-import { isRefusal, refusalsIn } from '../../../libs/engines/kafka/refusals.ts';
+import { messagesIn } from '../../../libs/engines/kafka/backup/messages.ts';
+import { isRefusal, refusalsIn } from '../../../libs/engines/kafka/client/refusals.ts';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 
 /**
  * Clients of Kafka as applications have them. For each partition an idempotent producer sends 0, 1, 2, … with acks=all, each until it is

@@ -7,19 +7,19 @@ import {
   produceV9,
   ResponseError,
 } from '@platformatic/kafka';
-import type { Decision } from '../../../libs/engine/decision.ts';
-import { externalPort, ports } from '../../../libs/engines/kafka/begin.ts';
-import { connectKafka } from '../../../libs/engines/kafka/client.ts';
-import { speakTo, tlsOptions } from '../../../libs/engines/kafka/connection.ts';
-import { ofBroker } from '../../../libs/engines/kafka/questions.ts';
+import { connectKafka } from '../../../libs/engines/kafka/client/client.ts';
+import { speakTo, tlsOptions } from '../../../libs/engines/kafka/client/connection.ts';
+import { ofBroker } from '../../../libs/engines/kafka/client/queries.ts';
+import { settingsOf } from '../../../libs/engines/kafka/client/topics.ts';
+import type { BrokersFact, KafkaFacts } from '../../../libs/engines/kafka/facts.ts';
+import { externalPort, ports } from '../../../libs/engines/kafka/pod/start.ts';
 import { kafkaSpec } from '../../../libs/engines/kafka/resource.ts';
-import type { BrokersFact, KafkaFacts } from '../../../libs/engines/kafka/said.ts';
-import { servers } from '../../../libs/engines/kafka/servers.ts';
-import { settingsOf } from '../../../libs/engines/kafka/topic-requests.ts';
+import { servers } from '../../../libs/engines/kafka/sandbox-programs.ts';
 import { usersPort } from '../../../libs/engines/kafka/users-listener.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
-import type { TrustedName } from '../../../libs/members/credentials.ts';
-import type { Store } from '../../writer.ts';
+import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
+import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import { conditionOf } from '../stage.ts';
 import { openConnection, startStream } from './kafka-stream.ts';

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, type TestContext, test } from 'node:test';
-import type { Decision } from '../../../libs/engine/decision.ts';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import type { TrustedName } from '../../../libs/members/credentials.ts';
-import type { Store } from '../../writer.ts';
+import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
+import type { Store } from '../../support/writer.ts';
 import type { Seen } from '../cluster.ts';
 import { namesOf } from '../look.ts';
 import { statusOf } from '../stage.ts';

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
-import type { Decision } from '../../../libs/engine/decision.ts';
 import { engineOf } from '../../../libs/engines/index.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import type { TrustedName } from '../../../libs/members/credentials.ts';
+import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
+import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { addressOf } from '../../../libs/members/names.ts';
-import { entriesOf } from '../../../libs/members/password.ts';
-import { until } from '../../wait.ts';
-import { type ConnectStore, startWriter, type Writer } from '../../writer.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
+import { until } from '../../support/wait.ts';
+import { type ConnectStore, startWriter, type Writer } from '../../support/writer.ts';
 import type { Seen } from '../cluster.ts';
 import { checkNumbers, isGoing, lookOf, namesOf, readySince } from '../look.ts';
 import { conditionOf, statusOf } from '../stage.ts';

@@ -1,8 +1,8 @@
 import { MongoClient } from 'mongodb';
-import { tlsOptions } from '../../../libs/engines/mongodb/client.ts';
-import { servers } from '../../../libs/engines/mongodb/servers.ts';
-import type { TrustedName } from '../../../libs/members/credentials.ts';
-import type { Store } from '../../writer.ts';
+import { tlsOptions } from '../../../libs/engines/mongodb/client/client.ts';
+import { servers } from '../../../libs/engines/mongodb/sandbox-programs.ts';
+import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
+import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Life } from './life.ts';
 

@@ -1,6 +1,6 @@
 import { type Connection, createConnection, type RowDataPacket } from 'mysql2/promise';
-import { servers } from '../../../libs/engines/mysql/servers.ts';
-import type { Store } from '../../writer.ts';
+import { servers } from '../../../libs/engines/mysql/sandbox-programs.ts';
+import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Life } from './life.ts';
 import { addressesOf, type Living } from './living.ts';

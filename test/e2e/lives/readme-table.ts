@@ -28,7 +28,7 @@ export function withRow(readme: string, engine: string, lives: Results[], where:
     if (results.includes(false)) return '**failed**';
     return results.every(Boolean) ? '✓' : '–';
   });
-  const row = RegExp(String.raw`^(\| \[[^\]]+\]\(docs/${engine}\.md\)) \|.*$`, 'm');
+  const row = RegExp(String.raw`^(\| \[[^\]]+\]\(docs/engines/${engine}\.md\)) \|.*$`, 'm');
   if (!row.test(readme)) throw new Error(`the README's table has no row for ${engine}`);
   return readme.replace(row, `$1 | ${[...marks, where].join(' | ')} |`);
 }

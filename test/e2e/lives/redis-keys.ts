@@ -1,7 +1,7 @@
 import { Redis } from 'ioredis';
-import { tlsOptions } from '../../../libs/engines/redis/client.ts';
+import { tlsOptions } from '../../../libs/engines/redis/client/client.ts';
 import { portFor } from '../../../libs/engines/redis/ports.ts';
-import type { TrustedName } from '../../../libs/members/credentials.ts';
+import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
 
 export interface Coming {
   timeoutMs: number;

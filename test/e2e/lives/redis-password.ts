@@ -1,4 +1,4 @@
-import { entriesOf } from '../../../libs/members/password.ts';
+import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { addressesOf, type Living } from './living.ts';
 import { askServer } from './redis-keys.ts';
 

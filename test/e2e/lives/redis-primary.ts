@@ -1,5 +1,5 @@
 import { Redis } from 'ioredis';
-import type { Store } from '../../writer.ts';
+import type { Store } from '../../support/writer.ts';
 import type { Life } from './life.ts';
 import { newer, redisLife, sparesClients } from './redis.ts';
 import { type Coming, optionsFor, readKeys, serverAt } from './redis-keys.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster } from 'ioredis';
-import { servers } from '../../../libs/engines/redis/servers.ts';
-import type { Store } from '../../writer.ts';
+import { servers } from '../../../libs/engines/redis/sandbox-programs.ts';
+import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Life } from './life.ts';
 import { askServer, type Coming, optionsFor, serverAt } from './redis-keys.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
-import { parseMemberTls, tlsAnnotation } from '../../../libs/members/tls.ts';
-import { modeOf, onlyTls } from '../../../libs/members/tls-modes.ts';
+import { parseMemberTls, tlsAnnotation } from '../../../libs/members/tls/certificates.ts';
+import { modeOf, onlyTls } from '../../../libs/members/tls/modes.ts';
 import { namesOf } from '../look.ts';
 import { conditionOf } from '../stage.ts';
 import { type Living, uidsOf } from './living.ts';

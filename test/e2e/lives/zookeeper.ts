@@ -1,8 +1,14 @@
-import { command } from '../../../libs/engines/zookeeper/client.ts';
-import { servers } from '../../../libs/engines/zookeeper/servers.ts';
-import { int, openSession, type Session, text, types } from '../../../libs/engines/zookeeper/session.ts';
-import type { TrustedName } from '../../../libs/members/credentials.ts';
-import type { Store } from '../../writer.ts';
+import { command } from '../../../libs/engines/zookeeper/client/client.ts';
+import {
+  int,
+  openSession,
+  type Session,
+  text,
+  types,
+} from '../../../libs/engines/zookeeper/client/session.ts';
+import { servers } from '../../../libs/engines/zookeeper/sandbox-programs.ts';
+import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
+import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import { hadLeaderLast } from './leader-last.ts';
 import type { Life } from './life.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { textOf } from '../../../libs/engines/cassandra/session.ts';
+import { textOf } from '../../../libs/engines/cassandra/client/session.ts';
 import { fromLaptop } from '../command-line.ts';
 import { askerOf } from '../lives/cassandra.ts';
 import { watchedLife } from '../lives/living.ts';

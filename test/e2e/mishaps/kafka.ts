@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { produceV9 } from '@platformatic/kafka';
-import { speakTo } from '../../../libs/engines/kafka/connection.ts';
-import { ofTopic, settingsOf } from '../../../libs/engines/kafka/topic-requests.ts';
+import { speakTo } from '../../../libs/engines/kafka/client/connection.ts';
+import { ofTopic, settingsOf } from '../../../libs/engines/kafka/client/topics.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { restoreCopy } from '../lives/copy.ts';
 import { fetchFrom } from '../lives/kafka-stream.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { BSON, MongoClient } from 'mongodb';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { entriesOf } from '../../../libs/members/password.ts';
+import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { restoreCopy } from '../lives/copy.ts';
 import { connectionsAreTaken, secretIsDeleted } from './any-engine.ts';
 import { ipOf, says, stage, story, watched } from './story.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { int, openSession, text, types } from '../../../libs/engines/zookeeper/session.ts';
+import { int, openSession, text, types } from '../../../libs/engines/zookeeper/client/session.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { entriesOf } from '../../../libs/members/password.ts';
+import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { restoreCopy } from '../lives/copy.ts';
 import { connectionsAreTaken } from './any-engine.ts';
 import { ipOf, stage, story, watched } from './story.ts';

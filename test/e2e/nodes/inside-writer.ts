@@ -1,6 +1,6 @@
 import { text } from 'node:stream/consumers';
-import { until } from '../../wait.ts';
-import { startWriter } from '../../writer.ts';
+import { until } from '../../support/wait.ts';
+import { startWriter } from '../../support/writer.ts';
 import { allLives } from '../lives/all.ts';
 
 /** `inside-writer.ts CLUSTER ENDPOINT…` writes until its standard input ends, and then reads back from the endpoints named there. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import type { Placement } from '../../../libs/members/nodes/survival.ts';
-import { startWriter } from '../../writer.ts';
+import { startWriter } from '../../support/writer.ts';
 import { addressesOf, type Living } from '../lives/living.ts';
 import { conditionOf, statusOf } from '../stage.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import type { Servers } from '../../../libs/engine/servers.ts';
-import { servers } from '../../../libs/engines/mongodb/servers.ts';
+import { servers } from '../../../libs/engines/mongodb/sandbox-programs.ts';
+import type { Servers } from '../../../libs/reconciler/sandbox-programs.ts';
 
 export const oldVersions = ['4.4.2', '5.0.3', '6.0.16'] as const;
 

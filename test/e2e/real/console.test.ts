@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClustersLine, Editable, Planned } from '../../../services/console/model/answers.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';
 import { canary } from '../canary.ts';

@@ -1,5 +1,5 @@
 import { after, describe, test } from 'node:test';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';
 import { services } from '../bench/operator.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { createRandom } from '../../random.ts';
+import { createRandom } from '../../support/random.ts';
 import { storyteller } from '../lives/life.ts';
 import { addressesOf, living } from '../lives/living.ts';
 import { connectServer, postgresLife } from '../lives/postgres.ts';

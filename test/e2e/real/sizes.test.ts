@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { realBenchOf } from '../bench/bench.ts';
 import { clusterOperator } from '../bench/cluster.ts';
 import { helmOf, releaseName } from '../bench/helm.ts';

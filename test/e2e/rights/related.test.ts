@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { rightsTemplates } from '../../../deploy/chart/rights.ts';
-import type { Engine } from '../../../libs/engine/contract.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
 import { toyEngine } from '../../pipeline/engine/engine.ts';
 
 test('a related kind is watched as a cluster is, and the worker may list it and write its status', () => {

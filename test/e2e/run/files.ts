@@ -51,7 +51,7 @@ export async function runFiles(
 function startFile(path: string, signal: AbortSignal) {
   const result: FileResult = { name: nameOf(path), passed: 0, failed: [], skipped: [], durationMs: 0 };
   const startedMs = performance.now();
-  const execArgv = ['--import', './test/ends.ts'];
+  const execArgv = ['--import', './test/support/ends.ts'];
   const tests = run({ files: [path], concurrency: 1, timeout: testTimeoutMs, execArgv, signal });
   tests.on('test:pass', ({ name, skip, details }) => {
     if (details.type === 'suite') return;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { type Entry, readJournal, readStrike, spendStrike } from '../hook/journal.ts';
 import { action } from '../vocabulary.ts';
 

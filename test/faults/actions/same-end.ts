@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { firstStartAnnotation } from '../../../libs/members/objects/pod.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { endStateOf } from '../run/end-state.ts';
 import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { readJournal } from '../hook/journal.ts';
 import { action } from '../vocabulary.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { newerVersion } from '../../etcd-versions.ts';
+import { newerVersion } from '../../support/etcd-versions.ts';
 import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Engine } from '../../../libs/engine/contract.ts';
-import { runPass } from '../../../libs/engine/pass.ts';
-import { everything } from '../../../libs/engine/scope.ts';
-import { standingOf } from '../../../libs/engine/standing.ts';
 import { engines } from '../../../libs/engines/index.ts';
 import { allSimulated, simulated } from '../../../libs/engines/testing/simulated.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { createMemoryKube } from '../../../libs/kube/memory-kube.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
+import { standingOf } from '../../../libs/reconciler/blocked-status.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
+import { runPass } from '../../../libs/reconciler/reconcile.ts';
+import { everything } from '../../../libs/reconciler/scope.ts';
 import { caseMaker, describeCase } from './cases.ts';
 import { readDefinitions } from './definition.ts';
 import { edited, write } from './edit.ts';

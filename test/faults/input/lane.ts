@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KubeObject } from '../../../libs/kube/object.ts';
-import { notesAnnotation } from '../../../libs/members/notes.ts';
-import { tlsAnnotation } from '../../../libs/members/tls.ts';
+import { notesAnnotation } from '../../../libs/members/state.ts';
+import { tlsAnnotation } from '../../../libs/members/tls/certificates.ts';
 import { createCluster, type Owner, type Seen, specOf, type TestCluster } from '../../e2e/cluster.ts';
 import { isGoing } from '../../e2e/look.ts';
 import { conditionOf, etcdCluster } from '../../e2e/stage.ts';
 import { isReady } from '../../e2e/watched.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { type Case, namesOf, requestOf } from './cases.ts';
 import { type Definition, pathText } from './definition.ts';
 import { changedFields, faultOfAnswer, ignoredFields, isTold, type Outcome, stateOf } from './judge.ts';

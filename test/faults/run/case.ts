@@ -9,7 +9,7 @@ import { sandboxNode } from '../../e2e/bench/node.ts';
 import { benchOf } from '../../e2e/bench/sandbox.ts';
 import { type Stage, stageAt } from '../../e2e/stage.ts';
 import { watch } from '../../e2e/watched.ts';
-import { createRandom } from '../../random.ts';
+import { createRandom } from '../../support/random.ts';
 import { beginJournal } from '../hook/journal.ts';
 import { actions, checks } from '../words.ts';
 import { type Lane, restore } from './lane.ts';

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readdirSync, readFileSync, writeSync } from 'node:fs';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { type Code, findVdsoFunction } from './vdso.ts';
 
 /**

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { test } from 'node:test';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { linkTo, openTunnel } from './link.ts';
 
 /** A server that sends back all that it hears. */

@@ -1,7 +1,7 @@
 import type { TestCluster } from '../../e2e/cluster.ts';
 import type { Stage } from '../../e2e/stage.ts';
 import type { Watched } from '../../e2e/watched.ts';
-import type { Random } from '../../random.ts';
+import type { Random } from '../../support/random.ts';
 import type { EndState } from './end-state.ts';
 import type { Lane } from './lane.ts';
 

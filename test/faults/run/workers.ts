@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import { bound, endChild, hasEnded } from '../../child.ts';
+import { bound, endChild, hasEnded } from '../../support/child.ts';
 import { type HookOptions, hookVariable } from '../hook/hook.ts';
 
 /** A worker of a stage, which stays down once it is killed until it is started again. */

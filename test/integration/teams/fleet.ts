@@ -6,11 +6,11 @@ import { after } from 'node:test';
 import { promisify } from 'node:util';
 import { connectBus } from '../../../libs/bus/bus.ts';
 import { decisionFilter } from '../../../libs/bus/subjects.ts';
-import type { Decision } from '../../../libs/engine/decision.ts';
 import { appResource } from '../../../libs/engines/app/resource.ts';
 import { engines } from '../../../libs/engines/index.ts';
 import { postgresSpec } from '../../../libs/engines/postgres/resource.ts';
-import { servers as postgres } from '../../../libs/engines/postgres/servers.ts';
+import { servers as postgres } from '../../../libs/engines/postgres/sandbox-programs.ts';
+import { untilServed } from '../../../libs/inspect/fleet/clusters.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { parseKey } from '../../../libs/kube/key.ts';
@@ -22,14 +22,14 @@ import {
   type ResourceType,
   resourceTypes,
 } from '../../../libs/kube/object.ts';
-import { untilServed } from '../../../services/cli/follow/clusters.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
 import { startStack } from '../../../services/cli/processes/stack.ts';
 import { ensurePrograms } from '../../../services/cli/toolchain/ensure.ts';
 import { everyImage } from '../../../services/cli/toolchain/images.ts';
 import { programsNeeded } from '../../../services/cli/toolchain/programs.ts';
 import { createKubectl } from '../../e2e/bench/kubectl.ts';
-import { createTestLog } from '../../log.ts';
-import { until } from '../../wait.ts';
+import { createTestLog } from '../../support/log.ts';
+import { until } from '../../support/wait.ts';
 
 export const appType = resourceTypeOf(appResource);
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { postgresResource } from '../../../libs/engines/postgres/resource.ts';
 import { resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { type Fleet, limitMs } from './fleet.ts';
 
 /** It leaves the Postgres `shop` running, in the namespace `data`. */

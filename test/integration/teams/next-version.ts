@@ -4,11 +4,11 @@ import { cp, rename, symlink, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import { channelLabel, heldByAnnotation } from '../../../libs/engine/channel.ts';
 import { planner } from '../../../libs/engines/app/planner.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
-import { startService } from '../../service-process.ts';
-import { until } from '../../wait.ts';
+import { channelLabel, heldByAnnotation } from '../../../libs/reconciler/channel.ts';
+import { startService } from '../../support/service-process.ts';
+import { until } from '../../support/wait.ts';
 import { appType, clusters, conditionOf, type Fleet, limitMs } from './fleet.ts';
 
 /** All that is new in the next version: it has another word for an App that is well, in its plan and in the status. */

@@ -3,9 +3,9 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'yaml';
+import { presetType } from '../../../libs/controllers/preset/resource.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
-import { presetType } from '../../../libs/members/preset/resource.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { appType, clusters, type Fleet, limitMs } from './fleet.ts';
 
 const small = {

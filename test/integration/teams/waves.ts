@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { clusterFact } from '../../../libs/controllers/upgrade/clusters.ts';
+import { upgradesByLabel, upgradeType } from '../../../libs/controllers/upgrade/resource.ts';
 import { type KubeObject, resourceTypes } from '../../../libs/kube/object.ts';
-import { clusterFact } from '../../../libs/members/upgrade/clusters.ts';
-import { upgradesByLabel, upgradeType } from '../../../libs/members/upgrade/resource.ts';
-import { until } from '../../wait.ts';
+import { until } from '../../support/wait.ts';
 import { appType, clusters, conditionOf, type Fleet, limitMs } from './fleet.ts';
 
 export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet): void {

@@ -1,7 +1,7 @@
 import { request } from 'undici';
-import type { ActContext, Engine, StepOutcome } from '../../../libs/engine/contract.ts';
 import { isError, messageOf } from '../../../libs/errors/catalogue.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import type { ActContext, Engine, StepOutcome } from '../../../libs/reconciler/contract.ts';
 import { askMember, observe, type ToyFacts } from './observe.ts';
 import {
   type BeginChore,

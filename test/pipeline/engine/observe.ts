@@ -1,8 +1,8 @@
 import { request } from 'undici';
 import type { z } from 'zod';
-import { type Answer, labelsOf, type ObserveContext } from '../../../libs/engine/contract.ts';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import type { KubeObject } from '../../../libs/kube/object.ts';
+import { type Answer, labelsOf, type ObserveContext } from '../../../libs/reconciler/contract.ts';
 import { type choreSpec, choreType, configMapType, type ToySpec, toyOf } from './resource.ts';
 
 export interface ToyFacts {

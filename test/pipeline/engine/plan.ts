@@ -1,5 +1,5 @@
-import { type Condition, labelsOf, type Plan, type Step } from '../../../libs/engine/contract.ts';
 import { apiVersionOf, type KubeObject } from '../../../libs/kube/object.ts';
+import { type Condition, labelsOf, type Plan, type Step } from '../../../libs/reconciler/contract.ts';
 import type { ChoreFact, ToyFacts } from './observe.ts';
 import { type ToySpec, toyType } from './resource.ts';
 

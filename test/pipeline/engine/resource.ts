@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { observedStatus } from '../../../libs/engine/status.ts';
 import { type ResourceDefinition, resourceTypeOf } from '../../../libs/kube/definition.ts';
 import { apiVersionOf, type KubeObject, type ResourceType } from '../../../libs/kube/object.ts';
+import { observedStatus } from '../../../libs/reconciler/status.ts';
 
 /** The smallest cluster there can be: one ConfigMap, and where it is given, one member that somebody plays. */
 export const toySpec = z.object({

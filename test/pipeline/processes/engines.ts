@@ -1,4 +1,4 @@
-import type { Engine } from '../../../libs/engine/contract.ts';
+import type { Engine } from '../../../libs/reconciler/contract.ts';
 import { toyEngine } from '../engine/engine.ts';
 
 /** The smallest engine and no other; with ALL_ENGINES the real ones too, for who measures what a process costs. */

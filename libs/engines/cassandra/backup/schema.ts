@@ -1,7 +1,7 @@
-import { ownKeyspace } from '../client.ts';
-import { quoted, textIn } from '../cql.ts';
+import { ownKeyspace } from '../client/client.ts';
+import { quoted, textIn } from '../client/cql.ts';
+import { type Session, textOf, textsOf, uuidOf } from '../client/session.ts';
 import { cassandraError } from '../errors.ts';
-import { type Session, textOf, textsOf, uuidOf } from '../session.ts';
 
 /** What a backup has beside the files of its tables, as a member says it; and how that is made again. */
 

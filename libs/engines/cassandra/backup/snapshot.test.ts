@@ -17,11 +17,11 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
-import { until } from '../../../../test/wait.ts';
-import { ports } from '../begin.ts';
-import { int } from '../session.ts';
+import { until } from '../../../../test/support/wait.ts';
+import { int } from '../client/session.ts';
+import { ports } from '../pod/start.ts';
 import { agent, leaseSeconds } from './agent.ts';
-import { askAgent } from './ask-agent.ts';
+import { askAgent } from './agent-client.ts';
 import { snapshotOf } from './snapshot.ts';
 
 /** The real agent, beside a member whose programs are played by scripts. The end-to-end tests have real members. */

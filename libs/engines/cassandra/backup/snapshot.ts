@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
-import type { Access, Copy, CopyPart } from '../../../engine/copying.ts';
 import { messageOf } from '../../../errors/catalogue.ts';
+import type { Access, Copy, CopyPart } from '../../../reconciler/backup.ts';
 import { cassandraError } from '../errors.ts';
 import { leaseSeconds } from './agent.ts';
-import { askAgent, openAgent } from './ask-agent.ts';
+import { askAgent, openAgent } from './agent-client.ts';
 import { partOf, schemaPart } from './parts.ts';
-import { askPatiently, patiently } from './patient.ts';
+import { askPatiently, patiently } from './retry.ts';
 import { agreedIn, schemaOf } from './schema.ts';
 
 /**

@@ -1,8 +1,8 @@
-import type { Notes } from '../../../members/notes.ts';
+import type { Notes } from '../../../members/state.ts';
 import { recordNotes } from '../../../members/steps/plan.ts';
 import type { Situation } from '../../../members/world.ts';
-import { markOf } from '../mark.ts';
-import { numberIn, type World } from '../ring.ts';
+import { markOf } from '../pod/cleanup-mark.ts';
+import { numberIn, type World } from '../topology.ts';
 import { command } from './command.ts';
 import { repairing } from './repairs.ts';
 

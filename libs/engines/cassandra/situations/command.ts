@@ -1,6 +1,6 @@
 import type { PodFact } from '../../../members/facts/facts.ts';
 import type { Decided } from '../../../members/world.ts';
-import type { Command } from '../steps.ts';
+import type { Command } from '../steps/index.ts';
 
 /**
  * Has a program in this pod tell Cassandra something, once, and waits for what comes of it. That may take hours, and goes on whatever

@@ -1,10 +1,10 @@
-import type { Condition } from '../../../engine/contract.ts';
-import { durationMs } from '../../../members/duration.ts';
-import type { Notes } from '../../../members/notes.ts';
-import { well } from '../../../members/situations/order.ts';
+import { well } from '../../../members/situations/ordered-set.ts';
+import { durationMs } from '../../../members/spec/duration.ts';
+import type { Notes } from '../../../members/state.ts';
 import { recordNotes } from '../../../members/steps/plan.ts';
 import type { Situation } from '../../../members/world.ts';
-import { type Member, numberIn, numbersIn, type World } from '../ring.ts';
+import type { Condition } from '../../../reconciler/contract.ts';
+import { type Member, numberIn, numbersIn, type World } from '../topology.ts';
 import { command } from './command.ts';
 
 /**

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Plan } from '../../../engine/contract.ts';
+import type { Plan } from '../../../reconciler/contract.ts';
 import type { DatabaseFile } from '../database.ts';
 import { idOf, planFor, type Sketch, stepsOf, type WorldSketch, well } from '../testing/world.ts';
 

@@ -1,9 +1,9 @@
-import type { Step } from '../../../engine/contract.ts';
 import { recordNotes } from '../../../members/steps/plan.ts';
 import type { Decided } from '../../../members/world.ts';
+import type { Step } from '../../../reconciler/contract.ts';
 import { isLarge, isNearlyFull, mayDefragment, mostInUse, notShrunk, quotaOf } from '../database.ts';
 import { defragment, disarm, moveLeader, recount } from '../steps/plan.ts';
-import type { Member } from '../view.ts';
+import type { Member } from '../topology.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
 
 /**

@@ -1,15 +1,15 @@
-import type { Blocked } from '../../../engine/contract.ts';
 import { isKept } from '../../../members/facts/facts.ts';
-import { podFinished } from '../../../members/situations/unstarted.ts';
+import { podFinished } from '../../../members/situations/pod-repair.ts';
 import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
 import type { Decided } from '../../../members/world.ts';
-import { losesClaim, mostVoters } from '../behind.ts';
+import type { Blocked } from '../../../reconciler/contract.ts';
+import { losesClaim, mostVoters } from '../pending-updates.ts';
+import type { Start } from '../pod/start.ts';
 import { health, mayPromote, mayRemove } from '../quorum.ts';
-import type { Start } from '../start.ts';
 import { moveLeader, promoteMember, removeMember, unlisted } from '../steps/plan.ts';
-import { hasData, type Member, type Membership } from '../view.ts';
+import { hasData, type Member, type Membership } from '../topology.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
-import { newcomer, urlsOf } from './newcomer.ts';
+import { newcomer, urlsOf } from './learner.ts';
 
 /** A formed cluster with quorum, whose members and Kubernetes objects do not fit together, or which changes. */
 

@@ -1,4 +1,4 @@
-import type { Notes } from '../../../members/notes.ts';
+import type { Notes } from '../../../members/state.ts';
 import { recordNotes } from '../../../members/steps/plan.ts';
 import { peerUrl } from '../names.ts';
 import { updateMember } from '../steps/plan.ts';

@@ -1,19 +1,19 @@
-import type { Blocked } from '../../../engine/contract.ts';
 import { isFinished, isKept } from '../../../members/facts/facts.ts';
-import { renewalOf } from '../../../members/renewal.ts';
 import { hasEnded } from '../../../members/situations/config.ts';
+import { renewalOf } from '../../../members/situations/rolling-update.ts';
+import { isSameVersion } from '../../../members/spec/versions.ts';
 import { deletePod, recordNotes } from '../../../members/steps/plan.ts';
-import { isSameVersion } from '../../../members/versions.ts';
 import type { Decided } from '../../../members/world.ts';
-import { type Behind, behindOf, isReplaced } from '../behind.ts';
+import type { Blocked } from '../../../reconciler/contract.ts';
 import { isJustFull } from '../database.ts';
+import { type Behind, behindOf, isReplaced } from '../pending-updates.ts';
 import { health, mayRestart } from '../quorum.ts';
 import { moveLeader, renewMember, restartAs } from '../steps/plan.ts';
+import { type Member, type PodMember, quorumOf } from '../topology.ts';
 import { refusalOf } from '../version-rules.ts';
-import { type Member, type PodMember, quorumOf } from '../view.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
+import { newcomer } from './learner.ts';
 import { troubleOf } from './members.ts';
-import { newcomer } from './newcomer.ts';
 import { addressesChanging } from './tls.ts';
 
 /**

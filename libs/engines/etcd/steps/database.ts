@@ -1,5 +1,5 @@
-import type { StepAction, StepOutcome } from '../../../engine/contract.ts';
 import { messageOf } from '../../../errors/catalogue.ts';
+import type { StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Connect } from '../client/client.ts';
 import { isEtcdError } from '../client/errors.ts';
 import type { Voter } from './evidence.ts';

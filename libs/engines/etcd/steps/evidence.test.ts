@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { StepOutcome } from '../../../engine/contract.ts';
 import { createMemoryKube } from '../../../kube/memory-kube.ts';
+import type { StepOutcome } from '../../../reconciler/contract.ts';
 import { connectEtcd } from '../client/client.ts';
 import { withEvidence } from './evidence.ts';
 

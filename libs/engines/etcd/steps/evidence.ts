@@ -1,4 +1,4 @@
-import type { StepAction } from '../../../engine/contract.ts';
+import type { StepAction } from '../../../reconciler/contract.ts';
 import type { Connect } from '../client/client.ts';
 import { nameFromPeerUrls } from '../names.ts';
 import { firstQuorate, idsOf, quorateOf } from './membership.ts';

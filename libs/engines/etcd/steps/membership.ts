@@ -1,8 +1,8 @@
-import type { StepAction, StepOutcome } from '../../../engine/contract.ts';
+import type { StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Connect, EtcdClient } from '../client/client.ts';
 import { isEtcdError } from '../client/errors.ts';
 import type { EtcdMember } from '../client/messages.ts';
-import { quorumOf } from '../view.ts';
+import { quorumOf } from '../topology.ts';
 
 /** Steps on etcd's own membership. Each looks again, through a member that reaches quorum, before it acts. */
 

@@ -1,8 +1,8 @@
-import type { Step } from '../../../engine/contract.ts';
-import { renew } from '../../../members/renewal.ts';
+import { renew } from '../../../members/situations/rolling-update.ts';
 import { restartAs as restartPodAs } from '../../../members/steps/plan.ts';
-import type { Behind } from '../behind.ts';
-import { endpointOf, type Member, type Membership, type PodMember, quorumOf } from '../view.ts';
+import type { Step } from '../../../reconciler/contract.ts';
+import type { Behind } from '../pending-updates.ts';
+import { endpointOf, type Member, type Membership, type PodMember, quorumOf } from '../topology.ts';
 import type { QuorateWorld } from '../world.ts';
 import type { Defragment, Disarm, Recount } from './database.ts';
 import type { Unlisted, Voter } from './evidence.ts';

@@ -1,10 +1,10 @@
-import type { Engine, Observed } from '../../../engine/contract.ts';
 import { resourceTypes } from '../../../kube/object.ts';
-import { simulatedNode } from '../../../members/simulate/node.ts';
+import { simulatedNode } from '../../../members/simulator/node.ts';
+import type { Engine, Observed } from '../../../reconciler/contract.ts';
 import type { EtcdFacts } from '../facts.ts';
 import { etcdBy } from '../index.ts';
 import { type EtcdSpec, etcdResource, etcdResourceType, etcdSpec } from '../resource.ts';
-import { etcdLikeness } from '../simulate/likeness.ts';
+import { etcdLikeness } from '../simulator/simulator.ts';
 
 const key = { engine: 'etcd', namespace: 'default', name: 'example' };
 const { signal } = new AbortController();

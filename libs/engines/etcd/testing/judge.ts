@@ -1,15 +1,15 @@
-import type { StepAction } from '../../../engine/contract.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../../kube/object.ts';
 import { memberNumber } from '../../../members/names.ts';
-import { notesAnnotation, parseNotes } from '../../../members/notes.ts';
-import { budgetShape } from '../../../members/objects/budget.ts';
+import { budgetShape } from '../../../members/objects/pdb.ts';
 import { lastNumberOn } from '../../../members/objects/services.ts';
-import type { SimulatedNode } from '../../../members/simulate/node.ts';
+import type { SimulatedNode } from '../../../members/simulator/node.ts';
+import { notesAnnotation, parseNotes } from '../../../members/state.ts';
+import type { StepAction } from '../../../reconciler/contract.ts';
 import type { EtcdMember } from '../client/messages.ts';
 import { nameFromPeerUrls } from '../names.ts';
 import { etcdResourceType, mostMembers } from '../resource.ts';
-import type { EtcdLikeness } from '../simulate/likeness.ts';
-import { quorumOf } from '../view.ts';
+import type { EtcdLikeness } from '../simulator/simulator.ts';
+import { quorumOf } from '../topology.ts';
 
 /** What no step may do, judged by what is true in a simulated world when it is done, and not by what was observed. */
 

@@ -1,4 +1,3 @@
-import type { Plan, Step } from '../../../engine/contract.ts';
 import type { KubeObject } from '../../../kube/object.ts';
 import type {
   BudgetShape,
@@ -9,16 +8,17 @@ import type {
 } from '../../../members/facts/facts.ts';
 import { podFact } from '../../../members/facts/pod.ts';
 import { memberName } from '../../../members/names.ts';
-import { formatNotes, type Notes, type NotesFact, parseNotes } from '../../../members/notes.ts';
-import { budgetShape, disruptionBudget } from '../../../members/objects/budget.ts';
+import { budgetShape, disruptionBudget } from '../../../members/objects/pdb.ts';
 import { firstStartAnnotation, memberPod } from '../../../members/objects/pod.ts';
 import { clientService, headlessService, serviceShape } from '../../../members/objects/services.ts';
+import { formatNotes, type Notes, type NotesFact, parseNotes } from '../../../members/state.ts';
+import type { Plan, Step } from '../../../reconciler/contract.ts';
 import type { EtcdFacts, MemberFact } from '../facts.ts';
 import { clientUrl, peerUrl } from '../names.ts';
 import { type EtcdSpec, etcdSpec, mostMembers } from '../resource.ts';
 import { etcdRules } from '../rules.ts';
 import { plan } from '../runbook.ts';
-import { quorumOf } from '../view.ts';
+import { quorumOf } from '../topology.ts';
 
 /** A member as a test sketches it; what is not said is well: it runs, answers, is listed, started and votes. */
 export interface Sketch {

@@ -1,11 +1,11 @@
 import { recordNotes } from '../../../members/steps/plan.ts';
-import { ownCertificate } from '../../../members/tls.ts';
-import { modesOf, onlyTls } from '../../../members/tls-modes.ts';
+import { ownCertificate } from '../../../members/tls/certificates.ts';
+import { modesOf, onlyTls } from '../../../members/tls/modes.ts';
 import type { Situation } from '../../../members/world.ts';
-import { nameIn, numbersIn, type World } from '../overview.ts';
-import type { ControllerFact } from '../said.ts';
+import type { ControllerFact } from '../facts.ts';
 import { listenerFor } from '../tls.ts';
-import { changeVoter } from './members.ts';
+import { nameIn, numbersIn, type World } from '../topology.ts';
+import { changeVoter } from './scaling.ts';
 
 /**
  * All members hear each other in either way by now, and are to come to each other in the other one. Before that, all must know where

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { recordNotes } from '../../../members/steps/plan.ts';
 import type { Decided, Situation } from '../../../members/world.ts';
-import type { World } from '../overview.ts';
-import type { ChangeTopics } from '../steps.ts';
+import type { ChangeTopics } from '../steps/index.ts';
 import { topicsChange } from '../topics.ts';
+import type { World } from '../topology.ts';
 
 /**
  * The notes say which settings came from the spec, before they are set. One that leaves the spec returns to its default, and is

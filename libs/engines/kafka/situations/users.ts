@@ -1,12 +1,12 @@
-import type { Blocked } from '../../../engine/blocked.ts';
-import { hasBegun } from '../../../members/notes.ts';
-import { accessChanged } from '../../../members/situations/access.ts';
-import { certificateIn, ownCertificate } from '../../../members/tls.ts';
+import { accessChanged } from '../../../members/situations/users.ts';
+import { hasBegun } from '../../../members/state.ts';
+import { certificateIn, ownCertificate } from '../../../members/tls/certificates.ts';
 import type { Decided, Situation } from '../../../members/world.ts';
-import type { World } from '../overview.ts';
-import type { ChangeRights, SetPassword } from '../steps.ts';
+import type { Blocked } from '../../../reconciler/blocked.ts';
+import type { ChangeRights, SetPassword } from '../steps/index.ts';
+import type { World } from '../topology.ts';
 import { app, certificateUser, rightsChange } from '../users.ts';
-import { takenBy } from '../users-turn.ts';
+import { takenBy } from '../users-migration.ts';
 
 /** Users are in Kafka itself, which tells of them as soon as the member that leads asks for passwords. */
 

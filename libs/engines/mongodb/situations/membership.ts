@@ -1,13 +1,13 @@
 import { labels } from '../../../kube/object.ts';
 import { memberNumber } from '../../../members/names.ts';
-import { takeRole } from '../../../members/roles.ts';
-import { votersNotedBy } from '../../../members/situations/notes.ts';
-import { correctingDown } from '../../../members/situations/voting.ts';
+import { takeRole } from '../../../members/objects/role-labels.ts';
+import { correctingDown } from '../../../members/situations/quorum.ts';
+import { votersNotedBy } from '../../../members/situations/state.ts';
 import { createMember, deletePod, recordNumber } from '../../../members/steps/plan.ts';
 import { highestNumber, type Situation } from '../../../members/world.ts';
-import { hasData, isLiving, type Member, namesIn, silentIn, type World } from '../group.ts';
-import { giveVote, goOnAlone, handOver, join, leave, remove, setPassword, stepUp } from '../plan-steps.ts';
-import { mostVoters } from '../said.ts';
+import { mostVoters } from '../facts.ts';
+import { giveVote, goOnAlone, handOver, join, leave, remove, setPassword, stepUp } from '../steps/plan.ts';
+import { hasData, isLiving, type Member, namesIn, silentIn, type World } from '../topology.ts';
 
 /** Who belongs to the replica set. One joins or leaves at a time. */
 

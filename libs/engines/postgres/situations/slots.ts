@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Condition, Step } from '../../../engine/contract.ts';
 import type { Decided } from '../../../members/world.ts';
-import { copying, isLeading, isLiving, type Living, type World } from '../group.ts';
-import { processOf } from '../plan-steps.ts';
+import type { Condition, Step } from '../../../reconciler/contract.ts';
 import { memberSlotName, noSlotSync, type SlotSync } from '../slots.ts';
+import { processOf } from '../steps/plan.ts';
+import { copying, isLeading, isLiving, type Living, type World } from '../topology.ts';
 
 /**
  * Keeps logical slots with `failover` on the replicas. Only a streaming replica has a physical slot, so one that is away neither fills

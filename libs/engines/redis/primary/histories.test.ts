@@ -1,17 +1,17 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Engine } from '../../../engine/contract.ts';
 import { labels, resourceTypes } from '../../../kube/object.ts';
-import { simulatedNode } from '../../../members/simulate/node.ts';
-import { type Stories, tellStories } from '../../../members/testing/histories.ts';
+import { simulatedNode } from '../../../members/simulator/node.ts';
+import { runsAsAsked } from '../../../members/testing/default-history.ts';
+import { type Stories, tellStories } from '../../../members/testing/random-histories.ts';
 import { restoredFrom } from '../../../members/testing/restored.ts';
-import { runsAsAsked } from '../../../members/testing/stories.ts';
-import { modeOf, onlyTls } from '../../../members/tls-modes.ts';
+import { modeOf, onlyTls } from '../../../members/tls/modes.ts';
+import type { Engine } from '../../../reconciler/contract.ts';
 import { redisBy } from '../index.ts';
 import { type RedisSpec, redisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import { announced } from '../tls.ts';
-import { groupLikeness } from './likeness.ts';
+import { groupLikeness } from './simulator.ts';
 
 const versions = ['7.0.15', '7.0.16', '8.0.2'];
 

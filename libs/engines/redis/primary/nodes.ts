@@ -2,8 +2,8 @@ import { staying } from '../../../members/nodes/state.ts';
 import type { Survives } from '../../../members/nodes/survival.ts';
 import type { Situation } from '../../../members/world.ts';
 import { whyHandOver } from '../nodes.ts';
-import { copying, isLeading, type World } from './group.ts';
-import { letLead } from './plan-steps.ts';
+import { letLead } from './steps/plan.ts';
+import { copying, isLeading, type World } from './topology.ts';
 
 /** What one primary with its replicas needs when a Kubernetes node is lost or drained. Pure. */
 

@@ -1,44 +1,44 @@
+import { giveRole, takeRole } from '../../../members/objects/role-labels.ts';
 import { planBy } from '../../../members/plan.ts';
-import { giveRole, takeRole } from '../../../members/roles.ts';
 import {
   badName,
   dataFound,
   originDamaged,
   paused,
   predecessorLeft,
-} from '../../../members/situations/birth.ts';
+} from '../../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../../members/situations/certificates.ts';
 import { configTaken } from '../../../members/situations/config.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../../members/situations/notes.ts';
 import { passwordChanging, passwordMissing } from '../../../members/situations/password.ts';
-import { replacing } from '../../../members/situations/replacing.ts';
 import {
   claimMissing,
   imageCorrected,
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../../members/situations/unstarted.ts';
+} from '../../../members/situations/pod-repair.ts';
+import { replacing } from '../../../members/situations/restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../../members/situations/state.ts';
 import { meanwhile, type Situation } from '../../../members/world.ts';
-import { kept } from '../kept.ts';
+import { kept } from '../ensure.ts';
+import type { RedisSaid } from '../facts.ts';
 import { whyIrreplaceable } from '../nodes.ts';
 import type { RedisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
-import type { RedisSaid } from '../said.ts';
 import { accountChanged } from '../situations/account.ts';
-import { notBegun, podsMissing } from '../situations/forming.ts';
+import { notBegun, podsMissing } from '../situations/bootstrap.ts';
 import { inItsKind, kindKept, kindKeptUnformed } from '../situations/kind.ts';
-import { allLost } from '../situations/losses.ts';
-import { correcting, refused, stranded, unready, versionProven } from '../situations/rolling.ts';
+import { allLost } from '../situations/recovery.ts';
+import { correcting, refused, stranded, unready, versionProven } from '../situations/rolling-update.ts';
 import { growing } from '../situations/shards.ts';
 import { statusOf } from '../status.ts';
 import { announced, turned, turning, withTls } from '../tls.ts';
-import { groupOf, isLeading, type World } from './group.ts';
 import { survives, switchover } from './nodes.ts';
-import { primaryRole } from './plan-steps.ts';
-import { accompanied, alone, joining, leaving } from './situations/copying.ts';
-import { formed, forming, leaderOutdated, primaryLost } from './situations/leading.ts';
-import { rolling } from './situations/rolling.ts';
+import { formed, forming, leaderOutdated, primaryLost } from './situations/failover.ts';
+import { accompanied, alone, joining, leaving } from './situations/replication.ts';
+import { rolling } from './situations/rolling-update.ts';
+import { primaryRole } from './steps/plan.ts';
+import { groupOf, isLeading, type World } from './topology.ts';
 
 /**
  * How one primary with its replicas is operated. They elect nobody: who leads, who copies it and who takes over from it is

@@ -1,7 +1,7 @@
-import type { Step } from '../../../engine/contract.ts';
 import type { Situation, World } from '../../../members/world.ts';
+import type { Step } from '../../../reconciler/contract.ts';
+import type { RedisSaid } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';
-import type { RedisSaid } from '../said.ts';
 
 /** Somebody has changed the user `default`, with which clients, replicas and all other steps log in. Quorate's own user puts it back. */
 export const accountChanged: Situation<World<RedisSpec, RedisSaid>> = {

@@ -1,11 +1,11 @@
 import type { Facts } from '../../../members/facts/facts.ts';
-import { hasBegun } from '../../../members/notes.ts';
+import { hasBegun } from '../../../members/state.ts';
 import type { World as AnyWorld, Situation } from '../../../members/world.ts';
+import { forPrimary } from '../config.ts';
+import type { RedisSaid } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';
-import type { World } from '../ring.ts';
 import { redisRules } from '../rules.ts';
-import type { RedisSaid } from '../said.ts';
-import { forPrimary } from '../settings.ts';
+import type { World } from '../topology.ts';
 
 /** Whether this is a Redis Cluster, or one primary with its replicas: it stays what it began as. */
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { acceptLossAnnotation } from '../../../engine/blocked.ts';
 import { resourceTypeOf } from '../../../kube/definition.ts';
 import { resourceTypes } from '../../../kube/object.ts';
+import { acceptLossAnnotation } from '../../../reconciler/blocked.ts';
 import { redisResource } from '../resource.ts';
-import { storyOf } from '../testing/story.ts';
+import { storyOf } from '../testing/scenario.ts';
 
 type Story = Awaited<ReturnType<typeof storyOf>>;
 

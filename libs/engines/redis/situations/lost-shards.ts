@@ -1,6 +1,7 @@
-import { acceptLossAnnotation, type Blocked } from '../../../engine/blocked.ts';
 import { recordNotes } from '../../../members/steps/plan.ts';
-import { inherit } from '../plan-steps.ts';
+import { acceptLossAnnotation, type Blocked } from '../../../reconciler/blocked.ts';
+import { countOf, shortId, slotCount } from '../facts.ts';
+import { inherit } from '../steps/plan.ts';
 import {
   hasReturned,
   isLiving,
@@ -10,8 +11,7 @@ import {
   type Shard,
   shardsWithoutPrimary,
   type World,
-} from '../ring.ts';
-import { countOf, shortId, slotCount } from '../said.ts';
+} from '../topology.ts';
 
 /** Shards that are lost for good with all their copies: a person accepts that, and the cluster goes on without their keys. */
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { storyOf } from '../testing/story.ts';
+import { storyOf } from '../testing/scenario.ts';
 
 /** Every way to put two of six members on each of three nodes, up to the names of the nodes. */
 const placements = [1, 2, 3, 4, 5].flatMap((second) => {

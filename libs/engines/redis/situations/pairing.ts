@@ -1,5 +1,5 @@
 import { hostOf, nodeOf, staying } from '../../../members/nodes/state.ts';
-import { follow, handOver } from '../plan-steps.ts';
+import { follow, handOver } from '../steps/plan.ts';
 import {
   isLiving,
   type LivingNode,
@@ -7,7 +7,7 @@ import {
   type RedisSituation,
   type Shard,
   type World,
-} from '../ring.ts';
+} from '../topology.ts';
 
 /** Which replica copies which primary, so that no Kubernetes node or zone has a whole shard. Pure. */
 

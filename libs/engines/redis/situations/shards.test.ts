@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { resourceTypes } from '../../../kube/object.ts';
-import type { Connect } from '../client.ts';
+import type { Connect } from '../client/client.ts';
 import { redisError } from '../errors.ts';
-import type { NodeFact } from '../said.ts';
-import { storyOf } from '../testing/story.ts';
+import type { NodeFact } from '../facts.ts';
+import { storyOf } from '../testing/scenario.ts';
 
 test('where a node refuses keys for want of memory, that is said, and the setting that gives it more reaches it', async () => {
   const roomy = new Set<string>();

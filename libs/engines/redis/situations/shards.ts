@@ -1,9 +1,10 @@
 import { isEnding } from '../../../members/facts/facts.ts';
 import { configTaken } from '../../../members/situations/config.ts';
+import { compareMinors } from '../../../members/spec/versions.ts';
 import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
-import { compareMinors } from '../../../members/versions.ts';
 import { highestNumber } from '../../../members/world.ts';
-import { follow, forget, lastOf, moveSlots, spared } from '../plan-steps.ts';
+import { countOf, hasSlot, shortId, slotCount } from '../facts.ts';
+import { follow, forget, lastOf, moveSlots, spared } from '../steps/plan.ts';
 import {
   hasReturned,
   isLiving,
@@ -15,8 +16,7 @@ import {
   type Shard,
   type World,
   wantedNodes,
-} from '../ring.ts';
-import { countOf, hasSlot, shortId, slotCount } from '../said.ts';
+} from '../topology.ts';
 import { nextPair } from './pairing.ts';
 
 /** Whether there are as many shards and replicas as are wanted, and each has its share of the slots. */

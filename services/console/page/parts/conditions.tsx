@@ -1,6 +1,6 @@
 import { Alert, Text } from '@mantine/core';
 import { OctagonAlert } from 'lucide-react';
-import type { Blocked } from '../../../../libs/engine/contract.ts';
+import type { Blocked } from '../../../../libs/reconciler/contract.ts';
 import type { Picture, Tone } from '../../model/picture.ts';
 import { Unbroken } from './painted.tsx';
 import { Quiet } from './panel.tsx';

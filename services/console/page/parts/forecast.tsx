@@ -1,8 +1,8 @@
 import { Alert, Divider, Group, Stack, Text } from '@mantine/core';
-import { spareOf } from '../../../../libs/engine/forecast.ts';
-import type { Foreseen } from '../../../cli/foresee/foresee.ts';
-import { narrowestOf } from '../../../cli/show/forecast.ts';
-import { shown } from '../../../cli/story/words.ts';
+import type { Foreseen } from '../../../../libs/inspect/forecast/forecast.ts';
+import { narrowestOf } from '../../../../libs/inspect/forecast/text.ts';
+import { shown } from '../../../../libs/inspect/timeline/text.ts';
+import { spareOf } from '../../../../libs/reconciler/forecast.ts';
 import { BlockedNote } from './conditions.tsx';
 import { Quiet } from './panel.tsx';
 import { MarginMeter, NeedBadge } from './tone.tsx';

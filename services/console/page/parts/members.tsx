@@ -1,6 +1,6 @@
 import { useElementSize } from '@mantine/hooks';
 import { type Edge, Handle, MarkerType, type Node, type NodeProps, Position, ReactFlow } from '@xyflow/react';
-import { behindText } from '../../../../libs/engine/behind.ts';
+import { behindText } from '../../../../libs/reconciler/lag.ts';
 import { memberWords } from '../../model/compare.ts';
 import type { Member, Tone } from '../../model/picture.ts';
 import { cardOf, layOut } from './layout.ts';

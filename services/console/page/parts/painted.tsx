@@ -1,4 +1,4 @@
-import type { Paint } from '../../../cli/show/paint.ts';
+import type { Paint } from '../../../../libs/inspect/text/paint.ts';
 
 /** The command line's texts, with their colours: `paint` marks them by characters that no text has, and `Painted` draws that. */
 

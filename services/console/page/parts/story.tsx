@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { factsIn } from '../../../cli/story/facts.ts';
-import { clock } from '../../../cli/story/lines.ts';
+import { factsIn } from '../../../../libs/inspect/timeline/facts.ts';
+import { clock } from '../../../../libs/inspect/timeline/lines.ts';
 import { type Past, storyAt } from '../../model/past.ts';
 import { Painted, paint } from './painted.tsx';
 import { Quiet } from './panel.tsx';

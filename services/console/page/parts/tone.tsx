@@ -1,7 +1,7 @@
 import { CircleCheck, CircleDashed, CirclePause, OctagonAlert, TriangleAlert } from 'lucide-react';
-import type { Margin } from '../../../../libs/engine/contract.ts';
-import { spareOf } from '../../../../libs/engine/forecast.ts';
-import { marginText } from '../../../cli/show/forecast.ts';
+import { marginText } from '../../../../libs/inspect/forecast/text.ts';
+import type { Margin } from '../../../../libs/reconciler/contract.ts';
+import { spareOf } from '../../../../libs/reconciler/forecast.ts';
 import type { Member, Need, Tone } from '../../model/picture.ts';
 
 /** How things stand, at a glance. Colour never says it alone. */

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { useMemo } from 'react';
-import { type Branch, partBranch } from '../../../cli/story/tree.ts';
+import { type Branch, partBranch } from '../../../../libs/inspect/timeline/tree.ts';
 import type { Past } from '../../model/past.ts';
 import { type About, momentOf, why } from '../../model/why.ts';
 import { Painted, paint } from './painted.tsx';

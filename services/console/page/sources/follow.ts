@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { RecordingEntry } from '../../../../libs/engine/recording.ts';
 import { QuorateError } from '../../../../libs/errors/catalogue.ts';
+import type { RecordingEntry } from '../../../../libs/reconciler/recording.ts';
 import { type Address, type Cluster, nameOf } from '../../model/answers.ts';
 import { emptyPast, type Past, pastWith } from '../../model/past.ts';
 import type { Source } from './source.ts';

@@ -1,12 +1,12 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { keyOf } from '../../../../libs/inspect/records/entry.ts';
 import {
   decodeLines,
   decodeRecording,
   encodeRecording,
   type Recording,
   type RecordingEntry,
-} from '../../../../libs/engine/recording.ts';
-import { keyOf } from '../../../cli/records/entry.ts';
+} from '../../../../libs/reconciler/recording.ts';
 import type { Address, Cluster } from '../../model/answers.ts';
 import { clusterAt, emptyPast, type Past, pastWith } from '../../model/past.ts';
 import { gonePicture, hasMembers, pictureOf } from '../../model/picture.ts';

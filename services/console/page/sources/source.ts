@@ -1,4 +1,4 @@
-import type { RecordingEntry } from '../../../../libs/engine/recording.ts';
+import type { RecordingEntry } from '../../../../libs/reconciler/recording.ts';
 import type { Address, ClustersLine } from '../../model/answers.ts';
 
 /** Where the page has its clusters from: a server, or a recording. */

@@ -1,6 +1,6 @@
 import { Drawer, Stack, Table } from '@mantine/core';
 import { type ReactNode, useState } from 'react';
-import { placeOf } from '../../../cli/show/cluster.ts';
+import { placeOf } from '../../../../libs/inspect/fleet/cluster.ts';
 import type { KeptBackup } from '../../model/answers.ts';
 import type { Past } from '../../model/past.ts';
 import { backupConditions, type Picture } from '../../model/picture.ts';

@@ -2,8 +2,8 @@ import { ActionIcon, Button, Group, Paper, Stack, Table, Text } from '@mantine/c
 import { useHotkeys } from '@mantine/hooks';
 import { ChevronLeft, ChevronRight, ChevronsRight, Columns2 } from 'lucide-react';
 import { useDeferredValue, useMemo, useState } from 'react';
-import type { RecordingEntry } from '../../../../libs/engine/recording.ts';
-import { idOf } from '../../../cli/records/entry.ts';
+import { idOf } from '../../../../libs/inspect/records/entry.ts';
+import type { RecordingEntry } from '../../../../libs/reconciler/recording.ts';
 import { compare } from '../../model/compare.ts';
 import { clusterAt, momentAt, type Past } from '../../model/past.ts';
 import { gonePicture, pictureOf } from '../../model/picture.ts';

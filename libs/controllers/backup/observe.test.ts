@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { observeBackup } from './observe.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import { createMemoryKube } from '../../kube/memory-kube.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { notesAnnotation } from '../../members/state.ts';
+import { cluster, rules } from '../../members/testing/rules.ts';
+import { backupType } from '../../members/backup/backup-resource.ts';
+import { restoreType } from '../../members/backup/restore-resource.ts';
+
+const { signal } = new AbortController();
+const { namespace, name } = cluster;
+const { resource } = rules;
+const { kind } = resource;
+
+test('backups stay that a Restore may take, whether it names one or the cluster', async () => {
+  const kube = createMemoryKube();
+  const about = (of: string, annotations = {}) => ({
+    metadata: { namespace, name: of, uid: of, annotations },
+  });
+  kube.put(resourceTypeOf(resource), { apiVersion: 'x/v1', kind, ...about(name), spec: {} });
+  const backUp = (of: string, cluster: string) => {
+    const notes = { to: { claim: { name: 'b' } }, folder: `in/${of}`, isEncrypted: false, attempt: 1 };
+    const spec = { cluster: { kind, name: cluster }, keep: 1 };
+    const object = about(of, { [notesAnnotation]: JSON.stringify(notes) });
+    return kube.put(backupType, { apiVersion: 'x/v1', kind: 'Backup', ...object, spec });
+  };
+  for (const [of, whose] of Object.entries({ own: name, other: 'other', named: 'third' })) backUp(of, whose);
+  const at = '2026-12-24T10:00:00Z';
+  for (const [of, spec] of Object.entries({ a: { of: { kind, name }, at }, b: { backup: 'named' } }))
+    kube.put(restoreType, { apiVersion: 'x/v1', kind: 'Restore', ...about(of), spec });
+  const failed = { reason: 'ClusterExists', message: 'refused', generation: 1 };
+  for (const [of, generation] of Object.entries({ refused: 1, corrected: 2 })) {
+    backUp(of, 'third');
+    const { metadata } = about(of, { [notesAnnotation]: JSON.stringify({ isDone: true, failed }) });
+    const spec = { backup: of };
+    kube.put(restoreType, {
+      apiVersion: 'x/v1',
+      kind: 'Restore',
+      metadata: { ...metadata, generation },
+      spec,
+    });
+  }
+  const next = {
+    apiVersion: 'x/v1',
+    kind: 'Backup',
+    ...about('next'),
+    spec: { cluster: { kind, name }, keep: 1 },
+  };
+  const key = { engine: 'backup', namespace, name: 'next' };
+  const observe = observeBackup([
+    { name: rules.name, resource, copying: { smallest: {} } } as unknown as Engine,
+  ]);
+  const { needed } = await observe({ key, kube, resource: next, signal });
+  assert.deepEqual(needed?.toSorted(), ['in/corrected', 'in/named', 'in/own']);
+});

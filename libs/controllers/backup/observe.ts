@@ -1,0 +1,124 @@
+import { resourceTypeOf } from '../../kube/definition.ts';
+import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
+import { type BackupSpec, backupType } from '../../members/backup/backup-resource.ts';
+import type { BackupFacts, ClusterFact } from '../../members/backup/facts.ts';
+import { type Progress, progress } from '../../members/backup/job.ts';
+import { isReady, statusOf } from '../../members/backup/job-pod.ts';
+import { askPod, jobPodsOf, ownImage } from '../../members/backup/observe.ts';
+import { type RestoreSpec, restoreType } from '../../members/backup/restore-resource.ts';
+import { roundedDown } from '../../members/backup/size.ts';
+import { backupPlace } from '../../members/backup/spec.ts';
+import { backupNotesOf } from '../../members/backup/state.ts';
+import { answer } from '../../members/facts/observe.ts';
+import { isOpen, notesAnnotation, parseNotes } from '../../members/state.ts';
+import { parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
+import { inForce } from '../../reconciler/approval.ts';
+import { type Engine, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
+import { restoreNotesOf } from '../restore/notes.ts';
+
+/** Reads what a backup depends on: the cluster, its members, and the pod that makes the backup. */
+export const observeBackup =
+  (databases: readonly Engine[]) =>
+  async (context: ObserveContext): Promise<BackupFacts> => {
+    const { key, resource, signal } = context;
+    const { namespace, name } = key;
+    const spec = resource?.['spec'] as BackupSpec | undefined;
+    const database = databases.find(({ resource: { kind } }) => kind === spec?.cluster?.kind);
+    const notes = backupNotesOf(resource);
+    const [cluster, pods] = await Promise.all([
+      answer(async () => {
+        // Of one that has ended nothing more needs to be known.
+        if (!database || !spec || notes?.ended) return null;
+        return clusterFact(database, spec, context);
+      }),
+      answer(() => jobPodsOf(context)),
+    ]);
+    const runs = pods.ok ? pods.value.find(({ ip, phase }) => ip !== null && phase === 'Running') : undefined;
+    const isAboutToBegin = pods.ok && !runs && cluster.ok && cluster.value !== null;
+    const needed = isAboutToBegin && spec?.keep !== undefined ? await neededFolders(context) : [];
+    const { uid = '', resourceVersion = '' } = resource?.metadata ?? {};
+    return {
+      ...{ namespace, name, cluster, pods },
+      resource: resource ? { uid, resourceVersion, notes } : null,
+      kinds: databases.map(({ resource: { kind } }) => kind),
+      progress: runs?.ip ? roughly(await askPod(runs.ip, progress, signal)) : null,
+      ...(needed.length > 0 && { needed }),
+      image: ownImage(),
+    };
+  };
+
+/** The folders of backups that are to be restored. Whoever has begun with that says so beside them, see services/backup/needed.ts. */
+async function neededFolders({ key: { namespace }, kube, signal }: ObserveContext): Promise<string[]> {
+  const { items } = await kube.list(restoreType, { namespace, signal });
+  const specs = items
+    .filter(({ metadata }) => !restoreNotesOf(metadata))
+    .map((restore) => restore['spec'] as Partial<RestoreSpec> | undefined);
+  const named = specs.flatMap((spec) => spec?.backup ?? []);
+  // Which of them it takes is decided when it begins.
+  const clusters = specs.flatMap((spec) => (spec?.of && !spec.backup ? [spec.of] : []));
+  const isNamed = ({ metadata, spec }: KubeObject) => {
+    const { cluster } = (spec ?? {}) as Partial<BackupSpec>;
+    const isOfOne = clusters.some(({ kind, name }) => kind === cluster?.kind && name === cluster.name);
+    return isOfOne || named.includes(metadata.name);
+  };
+  const isAny = named.length + clusters.length > 0;
+  const backups = isAny ? (await kube.list(backupType, { namespace, signal })).items : [];
+  return [
+    ...specs.flatMap((spec) => spec?.from?.location ?? []),
+    ...backups.filter(isNamed).flatMap((backup) => backupNotesOf(backup)?.folder ?? []),
+  ];
+}
+
+/** `null` where there is none, or no more. */
+export async function clusterFact(
+  database: Engine,
+  { cluster: { name }, member }: Pick<BackupSpec, 'cluster' | 'member'>,
+  { key: { namespace }, kube, signal }: ObserveContext,
+): Promise<ClusterFact | null> {
+  const { name: engine, resource, copying } = database;
+  const key = { engine, namespace, name };
+  const [found, { items }] = await Promise.all([
+    kube.get(resourceTypeOf(resource), namespace, name, signal),
+    kube.list(resourceTypes.pod, { namespace, labels: labelsOf(key), signal }),
+  ]);
+  if (!found || found.metadata.deletionTimestamp !== undefined) return null;
+  const cluster = inForce(database, found);
+  const { backup, paused } = (cluster['spec'] ?? {}) as { backup?: unknown; paused?: boolean };
+  const isAsked = (pod: KubeObject) =>
+    member === undefined ? isReady(pod) : pod.metadata.name === member && statusOf(pod).phase === 'Running';
+  const noted = parseNotes(cluster.metadata.annotations?.[notesAnnotation], Number.POSITIVE_INFINITY);
+  // Before that, members that are ready may have a part of the backup that they begin with, or nothing.
+  const hasOpened = noted.state !== 'recorded' || isOpen(noted.notes);
+  const ready = items.filter(
+    (pod) => hasOpened && pod.metadata.labels?.[labels.member] !== undefined && isAsked(pod),
+  );
+  const tlsOf = ({ metadata }: KubeObject) =>
+    parseMemberTls(metadata.annotations?.[tlsAnnotation])?.clients?.own;
+  const tls = ready.map(tlsOf).find((files) => files !== undefined);
+  const hosts = ready
+    // While they come to speak TLS, or cease to, those are enough that speak it.
+    .filter((pod) => tlsOf(pod)?.secret === tls?.secret)
+    .map(({ metadata }) => `${metadata.name}.${name}.${namespace}.svc`);
+  const place = backupPlace.safeParse(backup).data ?? null;
+  const program =
+    copying?.program === undefined ? copying?.programOf?.(cluster['spec']) : { name: copying.program };
+  return {
+    ...{ engine, kind: resource.kind, name, uid: cluster.metadata.uid ?? '', place, hosts: hosts.sort() },
+    ...(tls && { tls }),
+    ...(paused && { isPaused: true }),
+    ...pullSecretsOf(ready),
+    ...(program && ready[0] && { program: { ...program, image: imageOf(ready[0], engine) } }),
+  };
+}
+
+/** Quorate's own image is mostly in the same registry as those of the members. */
+export function pullSecretsOf(pods: readonly KubeObject[]): { imagePullSecrets?: object[] } {
+  const { imagePullSecrets } = (pods[0]?.['spec'] ?? {}) as { imagePullSecrets?: object[] };
+  return imagePullSecrets ? { imagePullSecrets } : {};
+}
+
+const imageOf = ({ spec }: KubeObject, engine: string): string =>
+  (spec as { containers: { name: string; image: string }[] }).containers.find(({ name }) => name === engine)
+    ?.image ?? '';
+
+const roughly = (said: Progress | null) => said && { ...said, doneBytes: roundedDown(said.doneBytes) };

@@ -1,0 +1,146 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { backupSpec } from '../../members/backup/backup-resource.ts';
+import type { BackupFacts, BackupPodFact } from '../../members/backup/facts.ts';
+import type { BackupNotes } from '../../members/backup/state.ts';
+import { plan } from './plan.ts';
+
+const nowMs = Date.parse('2026-12-17T03:00:00Z');
+const to = { claim: { name: 'backups' } };
+const spec = backupSpec.parse({ cluster: { kind: 'Shop', name: 'orders' }, to });
+const cluster = { engine: 'shop', kind: 'Shop', name: 'orders', uid: 'c', place: null, hosts: ['orders-1'] };
+const begun: BackupNotes = {
+  to,
+  folder: 'shop/ns/orders/c/20261217T030000-b-1',
+  isEncrypted: false,
+  attempt: 1,
+};
+const ownPod: BackupPodFact = {
+  ...{
+    name: 'daily-backup-1',
+    uid: 'p',
+    deleting: false,
+    createdAtMs: nowMs,
+    phase: 'Running',
+    ip: '10.0.0.1',
+  },
+  ...{ endedAtMs: null, taken: null, isVerified: false, failed: null, trouble: null },
+};
+const taken = { sizeBytes: 2048, version: '1.0.0', from: 'orders-1', deleted: [] };
+
+function planFor(more: Partial<BackupFacts> & { notes?: BackupNotes }, given = spec) {
+  const { notes = null, ...facts } = more;
+  return plan(
+    given,
+    {
+      ...{ namespace: 'ns', name: 'daily', kinds: ['Shop'], progress: null, image: 'quorate' },
+      resource: { uid: 'b', resourceVersion: '1', notes },
+      cluster: { ok: true, value: cluster },
+      pods: { ok: true, value: [] },
+      ...facts,
+    },
+    nowMs,
+  );
+}
+
+const pods = (pod: Partial<BackupPodFact> = {}): BackupFacts['pods'] => ({
+  ok: true,
+  value: [{ ...ownPod, ...pod }],
+});
+const notedBy = ({ steps }: ReturnType<typeof plan>): BackupNotes => {
+  const step = steps.find(({ step: name }) => name === 'recordNotes');
+  return (step as { args: { notes: BackupNotes } }).args.notes;
+};
+const stepsOf = ({ steps }: ReturnType<typeof plan>) => steps.map(({ step }) => step);
+
+test('an attempt is noted before its pod is made, and has a folder of its own', () => {
+  const first = planFor({});
+  assert.deepEqual(stepsOf(first), ['recordNotes', 'createPod']);
+  assert.deepEqual(notedBy(first), begun);
+});
+
+test('a pod that was lost is another attempt; after six somebody has to look', () => {
+  const second = planFor({ notes: begun });
+  const { attempt, folder } = notedBy(second);
+  assert.deepEqual([attempt, folder], [2, 'shop/ns/orders/c/20261217T030000-b-2']);
+  const last = planFor({ notes: { ...begun, attempt: 6 } });
+  assert.deepEqual([last.reason, stepsOf(last)], ['Failed', ['tellCluster', 'recordNotes']]);
+});
+
+test('how it ended is told and noted before its pod goes, and older ones that were deleted are forgotten', () => {
+  const deleted = ['shop/ns/orders/c/old'];
+  const done = planFor({ notes: begun, pods: pods({ phase: 'Succeeded', taken: { ...taken, deleted } }) });
+  assert.deepEqual(stepsOf(done), ['tellCluster', 'forgetBackups', 'recordNotes']);
+  const notes = notedBy(done);
+  const after = planFor({ notes, pods: pods() });
+  assert.deepEqual([after.reason, stepsOf(after)], ['Complete', ['deletePod']]);
+  assert.deepEqual([after.status?.['state'], after.status?.['size']], ['Complete', '2.0 KiB']);
+  assert.deepEqual(planFor({ notes }).steps, []);
+});
+
+test('a pod that never starts is a failed attempt, and goes before the next is made', () => {
+  const since = nowMs - 11 * 60_000;
+  const stuck = { phase: 'Pending', createdAtMs: since, trouble: 'secret "key" not found' };
+  const again = planFor({ notes: begun, pods: pods(stuck) });
+  assert.deepEqual(stepsOf(again), ['recordNotes', 'deletePod', 'createPod']);
+  const name = 'daily-backup-6';
+  const last = planFor({ notes: { ...begun, attempt: 6 }, pods: pods({ ...stuck, name }) });
+  assert.deepEqual(
+    [last.reason, last.message],
+    ['Failed', 'pod daily-backup-6 did not start within 10 minutes: secret "key" not found'],
+  );
+});
+
+test('how far it is stands in its status', () => {
+  const said = (progress: BackupFacts['progress']) => {
+    const { status, message } = planFor({ notes: begun, pods: pods(), progress });
+    return [message, status?.['size']];
+  };
+  assert.deepEqual(said(null), ['pod daily-backup-1 starts', undefined]);
+  assert.deepEqual(said({ doneBytes: 2048 }), ['2.0 KiB copied', '2.0 KiB']);
+  assert.deepEqual(said({ doneBytes: 2048, expectedBytes: 4096 }), [
+    '2.0 KiB of some 4.0 KiB copied',
+    '2.0 KiB',
+  ]);
+});
+
+test('a backup that is to be restored is spared', () => {
+  const made = planFor({ needed: ['shop/ns/orders/c/old'] }, { ...spec, keep: 1 });
+  assert.match(JSON.stringify(made.steps[1]?.args), /spared.*orders\/c\/old/);
+});
+
+test('what can pass is tried again after a pause, and what cannot is not', () => {
+  const failed = (retryable: boolean) => ({ code: 'X', message: 'no bucket', retryable });
+  const end = { notes: begun, pods: pods({ phase: 'Failed', endedAtMs: nowMs, failed: failed(true) }) };
+  const again = planFor(end);
+  assert.deepEqual([again.reason, again.steps, again.requeueAfterMs], ['Retrying', [], 10_000]);
+  const over = planFor({ notes: begun, pods: pods({ phase: 'Failed', failed: failed(false) }) });
+  assert.deepEqual([over.reason, over.message], ['Failed', 'no bucket']);
+});
+
+test('without a cluster, a member or a place it waits, and says for what', () => {
+  const none = { ok: true, value: null } as const;
+  assert.equal(planFor({ cluster: none }).reason, 'NoCluster');
+  assert.equal(planFor({ cluster: { ok: true, value: { ...cluster, hosts: [] } } }).reason, 'NoMember');
+  const { to: _nowhere, ...rest } = spec;
+  assert.match(planFor({}, rest).blocked?.action ?? '', /spec\.backup\.to of Shop orders/);
+  assert.match(planFor({ kinds: ['Redis'] }).blocked?.action ?? '', /Redis/);
+});
+
+test('the place may be that of the cluster', () => {
+  const place = { to: { s3: { bucket: 'orders' } }, encryption: { secret: 'key' } };
+  const { to: _nowhere, ...rest } = spec;
+  const begins = planFor({ cluster: { ok: true, value: { ...cluster, place } } }, rest);
+  assert.deepEqual(notedBy(begins).to, place.to);
+  assert.match(JSON.stringify(begins.steps[1]?.args), /"secretName":"key"/);
+});
+
+test('what a cluster encrypts stays encrypted at another place, and a key may be given without a place', () => {
+  const place = { to: { s3: { bucket: 'orders' } }, encryption: { secret: 'key' } };
+  const found = { cluster: { ok: true, value: { ...cluster, place } } } as const;
+  const elsewhere = notedBy(planFor(found));
+  assert.deepEqual([elsewhere.to, elsewhere.encryption], [to, place.encryption]);
+  const { to: _nowhere, ...rest } = spec;
+  const other = notedBy(planFor(found, { ...rest, encryption: { secret: 'other' } }));
+  assert.deepEqual([other.to, other.encryption, other.isEncrypted], [place.to, { secret: 'other' }, true]);
+});

@@ -1,0 +1,76 @@
+import { messageOf } from '../../errors/catalogue.ts';
+import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
+import { backupType } from '../../members/backup/backup-resource.ts';
+import { following, lastAnnotations, parseOutcome } from '../../members/backup/last-outcome.ts';
+import { backupNotesOf } from '../../members/backup/state.ts';
+import { notesAnnotation } from '../../members/state.ts';
+import { type CreateObject, createObject } from '../../members/steps/objects.ts';
+import { recordNotes } from '../../members/steps/state.ts';
+import type { ActContext, Engine, StepAction, StepOutcome } from '../../reconciler/contract.ts';
+import type { ForgetBackups, TellCluster } from './plan.ts';
+
+/** Notes on the resource of the cluster how its backup or its drill ended. One that is gone by now needs to know nothing. */
+export const tellCluster =
+  (databases: readonly Engine[]): StepAction =>
+  async (
+    { kind, name, uid, of, last }: TellCluster,
+    { kube, key, signal }: ActContext,
+  ): Promise<StepOutcome> => {
+    const database = databases.find(({ resource }) => resource.kind === kind);
+    if (!database) throw new Error(`there is no kind ${kind}`);
+    const type = resourceTypeOf(database.resource);
+    const present = await kube.get(type, key.namespace, name, signal);
+    if (present?.metadata.uid !== uid) return { outcome: 'nothing', detail: 'the cluster is gone' };
+    const annotation = lastAnnotations[of];
+    const before = parseOutcome(present.metadata.annotations?.[annotation]);
+    const metadata = { uid, annotations: { [annotation]: JSON.stringify(following(before, last)) } };
+    await kube.patch(type, key.namespace, name, { metadata }, signal);
+    return { outcome: 'done', object: { kind, name, uid } };
+  };
+
+/** Deletes the resources of backups whose files were deleted. */
+export async function forgetBackups(
+  { folders }: ForgetBackups,
+  { kube, key, signal }: ActContext,
+): Promise<StepOutcome> {
+  const { items } = await kube.list(backupType, { namespace: key.namespace, signal });
+  const gone = items.filter((backup) => folders.includes(backupNotesOf(backup)?.folder ?? ''));
+  for (const { metadata } of gone) {
+    const { name, uid = '' } = metadata;
+    await kube.delete(backupType, key.namespace, name, { uid }, signal);
+  }
+  return { outcome: 'done', detail: gone.map(({ metadata }) => metadata.name).join(', ') };
+}
+
+/** Makes the pod of an attempt. A refusal, such as a quota's, is noted: the next plan would only find that the pod is missing. */
+const createAttempt =
+  (definition: ResourceDefinition): StepAction =>
+  async (args: CreateObject, context: ActContext): Promise<StepOutcome> => {
+    try {
+      return await createObject(args, context);
+    } catch (error) {
+      const { kube, key, signal } = context;
+      const type = resourceTypeOf(definition);
+      const resource = await kube.get(type, key.namespace, key.name, signal);
+      const notes = backupNotesOf(resource);
+      if (resource && notes && !notes.ended) {
+        const refused = { atMs: Date.now(), message: messageOf(error).slice(0, 1000) };
+        const { uid, resourceVersion } = resource.metadata;
+        const annotations = { [notesAnnotation]: JSON.stringify({ ...notes, refused }) };
+        await kube.patch(
+          type,
+          key.namespace,
+          key.name,
+          { metadata: { uid, resourceVersion, annotations } },
+          signal,
+        );
+      }
+      throw error;
+    }
+  };
+
+/** The steps that write the notes of a backup, whose resource is of this kind. */
+export const stepsOn = (definition: ResourceDefinition): Record<string, StepAction> => ({
+  recordNotes: recordNotes(definition),
+  createPod: createAttempt(definition),
+});

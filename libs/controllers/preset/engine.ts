@@ -1,0 +1,36 @@
+import { resourceTypeOf } from '../../kube/definition.ts';
+import type { ActContext, Engine } from '../../reconciler/contract.ts';
+import { patchAsRead } from '../../reconciler/patch.ts';
+import { observePreset, readPreset } from './observe.ts';
+import { afterPreset, type PresetFacts, planner, presetIn, type TakePreset } from './plan.ts';
+import type { PresetSpec } from './resource.ts';
+
+/** The same database, whose clusters take the preset that they name. For all others nothing changes. */
+export function withPresets(database: Engine): Engine {
+  const { resource: definition, look } = database;
+  const takePreset = (patch: TakePreset, context: ActContext) =>
+    patchAsRead(resourceTypeOf(definition), patch, context);
+  return {
+    ...afterPreset(database),
+    async observe(context) {
+      const facts = await database.observe(context);
+      const preset = await observePreset(definition, context);
+      return preset ? { ...(facts as object), preset } : facts;
+    },
+    // What has become of a preset, only a pass can tell.
+    ...(look && {
+      look: { ...look, answers: (facts) => (presetIn(facts) ? undefined : look.answers(facts)) },
+    }),
+    steps: { ...database.steps, takePreset },
+  };
+}
+
+/** That of the presets themselves. */
+export const presetEngine = (databases: readonly Engine[]): Engine<PresetSpec, PresetFacts> => ({
+  ...{ ...planner, owned: [], steps: {} },
+  async observe({ resource }) {
+    const definitions = databases.map((database) => database.resource);
+    const read = resource && readPreset(resource, definitions);
+    return { problem: read && 'problem' in read ? read.problem : null };
+  },
+});

@@ -1,0 +1,150 @@
+import { z } from 'zod';
+import { mergePatch } from '../../kube/merge-patch.ts';
+import type { Answer, Plan } from '../../reconciler/contract.ts';
+import type { Planner } from '../../reconciler/decide.ts';
+import { beyond, leavesOf, onlyAt, valueAt } from './fields.ts';
+import { limits, type PresetSpec, presetResource } from './resource.ts';
+
+/**
+ * A cluster takes its preset once: the values are written into its spec, and the limits into an annotation. From then on it
+ * needs the preset no more, so nothing that happens to that can reach it. Pure.
+ */
+
+export const takenAnnotation = 'quorate.io/preset';
+
+export const taken = z.object({
+  name: z.string(),
+  limits,
+  /** What presets have filled in, so that another one may replace it. Without lists: secrets are in those. */
+  given: z.looseObject({}),
+});
+
+export type Taken = z.infer<typeof taken>;
+
+/** Among the facts of a cluster only while it has not taken the preset that it names, or is beyond the limits that it took. */
+export interface PresetFact {
+  name: string;
+  /** Of the cluster's resource. */
+  uid: string;
+  resourceVersion: string;
+  taken: Taken | null;
+  /** The paths of the fields that the cluster sets itself. */
+  own: string[];
+  found: Answer<PresetSpec | Unusable>;
+  /** It has notes. */
+  hasBegun?: true;
+  /** Of one that has not begun: a deleted cluster of its name has left claims. */
+  hasClaims?: Answer<boolean>;
+}
+
+/** Why a preset cannot be taken, as the end of a sentence about it. */
+export interface Unusable {
+  problem: string;
+}
+
+/** The merge patch of the cluster's resource. */
+export interface TakePreset {
+  metadata: { uid: string; resourceVersion: string; annotations: Record<string, string> };
+  spec: unknown;
+}
+
+export const presetReasons = { taking: 'TakingPreset', refused: 'PresetRefused' };
+
+/** No event tells a cluster of its preset, so one that waits for it reads it again after so long, in milliseconds. */
+const readAgainMs = 10_000;
+
+/** The fields that must fit the data that there is, in whichever kind has them. */
+const boundToData = ['version', 'members', 'size', 'shards', 'replicas', 'storage.size'];
+
+/** The planner of a database, which decides only for a spec that has its preset and keeps to it. */
+export const afterPreset = <Database extends Planner>(database: Database): Database => ({
+  ...database,
+  plan(spec, facts, nowMs) {
+    const preset = presetIn(facts);
+    return preset ? take(database.resource.spec, spec, preset) : database.plan(spec, facts, nowMs);
+  },
+});
+
+export const presetIn = (facts: unknown) => (facts as { preset?: PresetFact } | null)?.preset;
+
+function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
+  const { name, uid, resourceVersion, found, own, hasBegun, hasClaims } = fact;
+  const said = `preset ${name}`;
+  // Who has the values already comes only for limits that may be wider by now.
+  const before = fact.taken?.name === name ? fact.taken : undefined;
+  if (!found.ok || 'problem' in found.value) {
+    const { problem } = found.ok
+      ? (found.value as Unusable)
+      : { problem: `could not be read: ${found.error}` };
+    if (!before) return refused(`${said} ${problem}`, 'apply a preset that fits, or correct spec.preset');
+    return refused(`with ${said}, ${beyond(before.limits, spec).join('; ')}`, 'correct the named fields');
+  }
+  const earlier = fact.taken?.given ?? {};
+  // A cluster that runs without values of a preset runs with its defaults, and an upgrade is no preset's to make or undo.
+  const isSettled = before !== undefined || (hasBegun && Object.keys(earlier).length === 0);
+  const kept = fact.taken ? [...own, 'version'] : own;
+  const filled = leavesOf(isSettled ? {} : found.value.values).filter(
+    ([path, value]) => value !== null && !kept.includes(path.join('.')),
+  );
+  const together = (leaves: typeof filled) =>
+    leaves.reduce<unknown>((all, [path, value]) => mergePatch(all, onlyAt(path, value)), {});
+  const read = schema.safeParse(mergePatch(spec, together(filled)));
+  const problems = read.success
+    ? beyond(found.value.limits, read.data)
+    : read.error.issues.map(({ path, message }) => `${['spec', ...path].join('.')}: ${message}`);
+  if (problems.length > 0)
+    return refused(`with ${said}, ${problems.join('; ')}`, 'correct the named fields, or the preset');
+
+  if (hasClaims && !hasClaims.ok)
+    return refused(`its claims could not be read: ${hasClaims.error}`, 'see that Quorate can list claims');
+  const unstated = boundToData
+    .filter((field) => !own.includes(field) && valueAt(read.data, field.split('.')) !== undefined)
+    .map((field) => `spec.${field}`);
+  if (hasClaims?.value && unstated.length > 0)
+    return refused(
+      `a deleted cluster of this name has left data that ${said} may not fit, and the spec does not state ${unstated.join(', ')}`,
+      'state them as that cluster had them, with kubectl apply; or delete its claims to begin empty',
+    );
+
+  const given = mergePatch(earlier, together(filled.filter(([, value]) => !Array.isArray(value))));
+  const annotations = { [takenAnnotation]: JSON.stringify({ name, limits: found.value.limits, given }) };
+  const args: TakePreset = { metadata: { uid, resourceVersion, annotations }, spec: together(filled) };
+  const fields = filled.map(([path]) => `spec.${path.join('.')}`);
+  const why = `${said} gives ${[...fields, 'its limits'].join(', ')}`;
+  const steps = [{ step: 'takePreset', why, args }];
+  return { reason: presetReasons.taking, message: why, steps, status: undefined };
+}
+
+const refused = (evidence: string, action: string): Plan => ({
+  ...{ reason: presetReasons.refused, message: evidence, steps: [], status: undefined },
+  requeueAfterMs: readAgainMs,
+  blocked: {
+    rule: 'nothing is changed for a spec that lacks its preset, or does not keep to it',
+    evidence,
+    action,
+  },
+});
+
+export interface PresetFacts {
+  problem: string | null;
+}
+
+/** A preset has passes of its own, which only tell whether it fits its kind. */
+export const planner = {
+  ...{ name: 'preset', version: 1, resource: presetResource },
+  plan(spec: PresetSpec | undefined, { problem }: PresetFacts): Plan {
+    if (!spec)
+      return { reason: 'Deleted', message: 'its clusters stay as they are', steps: [], status: undefined };
+    const reason = problem === null ? 'Valid' : 'Invalid';
+    const message = `it ${problem ?? `fits the kind ${spec.kind}`}`;
+    const rule = 'no cluster takes a preset that does not fit its kind';
+    return {
+      ...{ reason, message, steps: [] },
+      status: {
+        phase: reason,
+        conditions: [{ type: 'Available', status: problem === null ? 'True' : 'False', reason, message }],
+      },
+      ...(problem !== null && { blocked: { rule, evidence: message, action: 'correct the named fields' } }),
+    };
+  },
+};

@@ -1,0 +1,118 @@
+import type { BackupPodFact } from '../../members/backup/facts.ts';
+import type { Outcome } from '../../members/backup/last-outcome.ts';
+import { jobPod, tryAgain } from '../../members/backup/pod.ts';
+import { drillTimeoutMs, engineName, ownerOf } from '../../members/backup/restore-resource.ts';
+import type { CreateObject } from '../../members/steps/objects.ts';
+import type { Counts } from '../../reconciler/backup.ts';
+import { labelsOf, type Plan, type Step } from '../../reconciler/contract.ts';
+import type { TellCluster } from '../backup/plan.ts';
+import type { FoundSource, RestoreFacts, Target } from './plan.ts';
+import { waiting } from './status.ts';
+import type { Asked } from './verify.ts';
+
+/** What the step `deleteRequest` is given. */
+export interface DeleteRequest {
+  name: string;
+  uid: string;
+}
+
+/** The end of a drill: the cluster that the backup is of is told of it, and all that the drill has made goes. */
+export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
+  const { resource, source, target, pods } = facts;
+  if (!resource || !source.ok || !target.ok || !pods.ok) return undefined;
+  const found = target.value?.isOurs ? target.value : undefined;
+  const end = (outcome: Omit<Outcome, 'name' | 'at'>, isTold = true): Plan => {
+    const { name, uid } = resource;
+    const at = `${new Date(nowMs).toISOString().slice(0, 19)}Z`;
+    const { isComplete, message } = outcome;
+    const last: Outcome = { name, at, ...outcome };
+    const { kind = '', of = null } = 'kind' in source.value ? source.value : {};
+    const forget: DeleteRequest = { name, uid };
+    const steps: Step[] = [
+      { step: 'deleteRequest', why: 'the drill is over: it goes, and its cluster with it', args: forget },
+    ];
+    if (of && isTold) {
+      const tell: TellCluster = { kind, ...of, of: 'drill', last };
+      steps.unshift({ step: 'tellCluster', subject: of.name, why: `${of.name}: ${message}`, args: tell });
+    }
+    return { ...waiting(isComplete ? 'Proven' : 'Refuted', message, 'Running'), steps };
+  };
+  const refuted = (message: string, isTold?: boolean) => end({ isComplete: false, message }, isTold);
+  // One that was deleted meanwhile, because there are newer ones, is not refuted by that.
+  if ('missing' in source.value) return refuted(source.value.missing, !source.value.isGone);
+  const unfit = found ? undefined : pods.value.find(({ failed }) => failed?.retryable === false)?.failed;
+  if (unfit) return refuted(`the backup cannot be restored: ${unfit.message}`);
+  const isLate = nowMs - resource.createdAtMs >= drillTimeoutMs;
+  if (!found?.formed || !('origin' in source.value))
+    return isLate
+      ? refuted(`the backup did not become a cluster that serves within ${drillTimeoutMs / 3_600_000} h`)
+      : undefined;
+  const reader = pods.value.find(({ name }) => name === readerName(resource));
+  if (reader?.counts) {
+    const lost = lostOf(source.value.counts, reader.counts);
+    if (lost) return refuted(lost);
+    const servedSeconds = Math.round((reader.createdAtMs - found.createdAtMs) / 1000);
+    const all = textOf(reader.counts);
+    const message = `the backup was restored, served within ${servedSeconds} s, and was read${all && `: ${all}`}`;
+    return end({ isComplete: true, message, servedSeconds });
+  }
+  const trouble = reader?.failed?.message ?? reader?.trouble ?? 'no member is ready';
+  if (isLate || reader?.failed?.retryable === false)
+    return refuted(`the backup was restored, and could not be read: ${trouble}`);
+  return reading({ ...facts, resource }, found, source.value, reader, nowMs);
+}
+
+const textOf = (counts: Counts): string =>
+  Object.entries(counts)
+    .map(([what, count]) => `${count} ${count === 1 ? what.replace(/s$/, '') : what}`)
+    .join(', ');
+
+/** What is missing of that which the backup has, in a sentence. */
+function lostOf(noted: Counts = {}, restored: Counts): string | undefined {
+  const lost = Object.keys(noted).filter(
+    (what) => (restored[what] ?? Number.POSITIVE_INFINITY) < (noted[what] ?? 0),
+  );
+  if (lost.length === 0) return undefined;
+  const [had, has] = [noted, restored].map((counts) =>
+    textOf(Object.fromEntries(lost.map((what) => [what, counts[what] ?? 0]))),
+  );
+  return `the backup has at least ${had}, and what was restored has ${has}`;
+}
+
+const readerName = ({ name }: { name: string }): string => `${name}-read`;
+
+/** Lets a pod read all that the restored member has, as a backup of it would. */
+function reading(
+  { resource, namespace }: Asked,
+  { members }: Target,
+  { origin: { image } }: FoundSource,
+  reader: BackupPodFact | undefined,
+  nowMs: number,
+): Plan {
+  if (reader) {
+    const isOver = ['Succeeded', 'Failed'].includes(reader.phase);
+    const message = reader.failed?.message ?? reader.trouble ?? 'what was restored is read';
+    return {
+      ...{ ...waiting('Reading', message, 'Running'), about: [reader.name] },
+      steps: isOver ? tryAgain(reader, 'it reads again', nowMs) : [],
+    };
+  }
+  if (!members || members.hosts.length === 0)
+    return waiting('NoMember', 'no member is ready to be read', 'Running');
+  const { engine, hosts, tls, program, imagePullSecrets, name: clusterName } = members;
+  const subject = readerName(resource);
+  const object = jobPod({
+    ...{ image, command: 'read', clusterName, program, imagePullSecrets },
+    job: { engine, hosts, ...(tls && { tls }) },
+    // It needs none. A claim may be with the member, on another node.
+    place: { to: {} },
+    metadata: {
+      ...{ name: subject, namespace },
+      labels: labelsOf({ engine: engineName, namespace, name: resource.name }),
+      ownerReferences: [ownerOf(resource)],
+    },
+  });
+  const why = `pod ${subject}: reads what was restored`;
+  const args: CreateObject = { type: 'pod', object };
+  return { ...waiting('Reading', why, 'Running'), steps: [{ step: 'createPod', subject, why, args }] };
+}

@@ -1,0 +1,210 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import { createMemoryKube } from '../../kube/memory-kube.ts';
+import { type KubeObject, resourceTypes } from '../../kube/object.ts';
+import { backupType } from '../../members/backup/backup-resource.ts';
+import { originAnnotation, parseOrigin, replacementAnnotation } from '../../members/backup/origin.ts';
+import { restoreType } from '../../members/backup/restore-resource.ts';
+import { notesAnnotation } from '../../members/state.ts';
+import type { CreateObject } from '../../members/steps/objects.ts';
+import { createClaim } from '../../members/steps/plan.ts';
+import { cluster, rules } from '../../members/testing/rules.ts';
+import type { World } from '../../members/world.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { decide } from '../../reconciler/decide.ts';
+import { restoreEngine } from './engine.ts';
+
+const { signal } = new AbortController();
+const { namespace, name } = cluster;
+const { resource } = rules;
+const type = resourceTypeOf(resource);
+const engine = restoreEngine([
+  { name: rules.name, resource, copying: { smallest: {}, log: {} } } as unknown as Engine,
+]);
+
+/** A Kubernetes in which backups are read at once. */
+function kubeWithRestores() {
+  const kube = createMemoryKube();
+  const put = (of: string, spec: object, createdAt = '2026-12-17T03:00:00Z') =>
+    kube.put(restoreType, {
+      ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Restore', spec },
+      metadata: { namespace, name: of, uid: of, creationTimestamp: createdAt },
+    });
+  /** One pass of this restore. Answers its reason; `steps` is how many are done before the worker ends. */
+  async function pass(of: string, steps = Number.POSITIVE_INFINITY): Promise<string> {
+    const terminated = { exitCode: 0, message: '{"isWhole":true}', finishedAt: new Date(0).toISOString() };
+    const status = { phase: 'Succeeded', containerStatuses: [{ name: 'backup', state: { terminated } }] };
+    for (const pod of kube.kept(resourceTypes.pod)) pod['status'] = status;
+    const key = { engine: engine.name, namespace, name: of };
+    const found = await kube.get(restoreType, namespace, of);
+    const facts = await engine.observe({ key, kube, resource: found, signal });
+    const { plan } = decide(engine, { spec: found?.['spec'], deleting: false, facts, nowMs: 0 });
+    for (const { step, args } of plan.steps.slice(0, steps))
+      await engine.steps[step]?.(args, { key, kube, signal });
+    return plan.reason;
+  }
+  const annotations = (): Record<string, string> => {
+    const found = kube.kept(type)[0] as KubeObject;
+    found.metadata.annotations ??= {};
+    return found.metadata.annotations;
+  };
+  return { kube, put, pass, annotations };
+}
+
+test('of two restores that replace the same, each does so once at most, and the later one wins', async () => {
+  for (const order of [
+    ['early', 'late'],
+    ['late', 'early'],
+  ]) {
+    const { kube, put, pass, annotations } = kubeWithRestores();
+    kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec: {} });
+    const from = { kind: resource.kind, to: { claim: { name: 'backups' } } };
+    const wanted = { name, replace: true };
+    put('early', { from: { ...from, location: 'of/early' }, cluster: wanted });
+    put('late', { from: { ...from, location: 'of/late' }, cluster: wanted }, '2026-12-17T03:00:01Z');
+    const begun: string[] = [];
+    const reasons: Record<string, string> = {};
+    for (let round = 0; round < 8; round++) {
+      // The worker ends after each write.
+      for (const of of order) reasons[of] = await pass(of, 1);
+      const { [replacementAnnotation]: next, ...others } = annotations();
+      if (next === undefined) continue;
+      begun.push(JSON.parse(next).folder);
+      (kube.kept(type)[0] as KubeObject).metadata.annotations = { ...others, [originAnnotation]: next };
+    }
+    assert.equal(begun.at(-1), 'of/late');
+    assert.equal(new Set(begun).size, begun.length, begun.join());
+    assert.deepEqual(reasons, { early: 'Superseded', late: 'Beginning' });
+    // Also when the cluster is gone, it does not begin with the earlier one.
+    kube.remove(type, kube.kept(type)[0] as KubeObject);
+    assert.equal(await pass('early'), 'Superseded');
+  }
+});
+
+test('a restore that is deleted and applied again replaces nothing; one that was refused goes on once it is corrected', async () => {
+  const { kube, put, pass, annotations } = kubeWithRestores();
+  kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec: {} });
+  const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/it' };
+  const refused = put('back', { from, cluster: { name } });
+  assert.equal(await pass('back'), 'ClusterExists');
+  assert.equal(await pass('back'), 'ClusterExists');
+  const metadata = { ...refused.metadata, ...kube.kept(restoreType)[0]?.metadata, generation: 2 };
+  kube.put(restoreType, { ...refused, metadata, spec: { from, cluster: { name, replace: true } } });
+  assert.equal(await pass('back'), 'Verifying');
+  assert.equal(await pass('back'), 'Replacing');
+  const { [replacementAnnotation]: begun = '' } = annotations();
+  const formed = JSON.stringify({ seeds: 1, lastNumber: 1, formed: true, version: '1' });
+  const restored = { [originAnnotation]: begun, [notesAnnotation]: formed };
+  (kube.kept(type)[0] as KubeObject).metadata.annotations = restored;
+  const again = { ...refused.metadata, uid: 'another', creationTimestamp: '2026-12-18T03:00:00Z' };
+  kube.remove(restoreType, kube.kept(restoreType)[0] as KubeObject);
+  kube.put(restoreType, { ...refused, metadata: again, spec: { from, cluster: { name, replace: true } } });
+  assert.equal(await pass('back'), 'Complete');
+  assert.deepEqual(annotations(), restored);
+});
+
+test('who reads a backup that is to go to a moment knows how much room there is for that', async () => {
+  const { kube, put, pass } = kubeWithRestores();
+  const spec = { storage: { size: '2Ki' } };
+  kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec });
+  const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/it' };
+  put('back', { from, at: '2026-12-17T02:00:00Z', cluster: { name, replace: true } });
+  assert.equal(await pass('back'), 'Verifying');
+  assert.match(JSON.stringify(kube.kept(resourceTypes.pod)), /roomBytes\W+2048/);
+});
+
+test('of a cluster, the last backup is taken that lies where its log does', async () => {
+  const { kube, put, pass } = kubeWithRestores();
+  const [to, other] = [{ claim: { name: 'backups' } }, { claim: { name: 'other' } }];
+  kube.put(type, {
+    apiVersion: 'x/v1',
+    kind: resource.kind,
+    metadata: { namespace, name },
+    spec: { backup: { to } },
+  });
+  const complete = { sizeBytes: 1, version: '1', from: 'a', deleted: [] };
+  for (const [of, minute, place] of [
+    ['early', 10, undefined],
+    ['own', 20, to],
+    ['elsewhere', 30, other],
+  ] as const) {
+    const ended = { at: `2026-12-17T01:${minute}:00Z`, complete };
+    const notes = { to: place ?? to, folder: `in/${of}`, isEncrypted: false, attempt: 1, ended };
+    kube.put(backupType, {
+      ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Backup' },
+      metadata: { namespace, name: of, annotations: { [notesAnnotation]: JSON.stringify(notes) } },
+      spec: { cluster: { kind: resource.kind, name }, ...(place && { to: place }) },
+    });
+  }
+  const of = { kind: resource.kind, name };
+  put('back', { of, at: '2026-12-17T02:00:00Z', cluster: { name, replace: true } });
+  assert.equal(await pass('back'), 'Verifying');
+  assert.match(JSON.stringify(kube.kept(resourceTypes.pod)), /in\/own/);
+});
+
+test('what an earlier restore of the same name has done counts for no other backup, and for no cluster that is going', async () => {
+  const { kube, put, pass, annotations } = kubeWithRestores();
+  const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/it' };
+  const origin = {
+    ...{ to: from.to, folder: 'of/it', isEncrypted: false, image: 'q' },
+    restore: 'gone',
+    restoreName: 'back',
+  };
+  const formed = JSON.stringify({ seeds: 1, lastNumber: 1, formed: true, version: '1' });
+  kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec: {} });
+  Object.assign(annotations(), { [originAnnotation]: JSON.stringify(origin), [notesAnnotation]: formed });
+  put('back', { backup: 'mistyped', cluster: { name, replace: true } });
+  assert.equal(await pass('back'), 'NoBackup');
+  kube.remove(restoreType, kube.kept(restoreType)[0] as KubeObject);
+  (kube.kept(type)[0] as KubeObject).metadata.deletionTimestamp = '2026-12-17T03:00:00Z';
+  put('back', { from, cluster: { name } });
+  assert.equal(await pass('back'), 'ClusterEnding');
+});
+
+test('a restore knows the cluster that it has made, also when the backup is deleted meanwhile', async () => {
+  const { kube, put, pass, annotations } = kubeWithRestores();
+  const ended = { at: '2026-12-17T03:00:00Z' };
+  const notes = {
+    to: { claim: { name: 'backups' } },
+    folder: 'of/it',
+    isEncrypted: false,
+    attempt: 1,
+    ended,
+  };
+  const backup = kube.put(backupType, {
+    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Backup' },
+    metadata: { namespace, name: 'kept', annotations: { [notesAnnotation]: JSON.stringify(notes) } },
+    spec: { cluster: { kind: resource.kind, name: 'before' } },
+  });
+  put('back', { backup: 'kept', cluster: { name, spec: {} } });
+  assert.equal(await pass('back'), 'Creating');
+  kube.remove(backupType, backup);
+  assert.equal(await pass('back'), 'Beginning');
+  const formed = { seeds: 1, lastNumber: 1, formed: true, version: '1' };
+  annotations()[notesAnnotation] = JSON.stringify(formed);
+  assert.equal(await pass('back'), 'Complete');
+});
+
+test('a Restore that is done replaces nothing again after kubectl replace has wiped all annotations', async () => {
+  const { kube, put, pass, annotations } = kubeWithRestores();
+  const ofCluster = { apiVersion: 'x/v1', kind: resource.kind, metadata: cluster, spec: {} };
+  kube.put(type, ofCluster);
+  put('back', {
+    from: { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/old' },
+    cluster: { name, replace: true },
+  });
+  for (let round = 0; round < 2; round++) await pass('back');
+  const origin = parseOrigin(annotations()[replacementAnnotation]) ?? assert.fail();
+  const facts = { resource: { origin }, claims: [], pods: [], facts: {} };
+  const world = {
+    ...facts,
+    rules,
+    cluster,
+    template: rules.template({ version: '1', pod: {}, claim: {} }),
+  } as unknown as World;
+  for (const { args } of createClaim(world, 1)) kube.put(resourceTypes.claim, (args as CreateObject).object);
+  kube.put(type, structuredClone(ofCluster));
+  for (let round = 0; round < 3; round++) assert.equal(await pass('back'), 'Beginning');
+  assert.deepEqual(annotations(), {});
+});

@@ -1,0 +1,299 @@
+import { isError } from '../../errors/catalogue.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import {
+  apiVersionOf,
+  controllerOf,
+  type KubeCondition,
+  type KubeObject,
+  resourceTypes,
+} from '../../kube/object.ts';
+import { type BackupSpec, backupType } from '../../members/backup/backup-resource.ts';
+import { jobPodsOf, ownImage } from '../../members/backup/observe.ts';
+import {
+  isLater,
+  type Origin,
+  originAnnotation,
+  parseOrigin,
+  replacementAnnotation,
+} from '../../members/backup/origin.ts';
+import { restores } from '../../members/backup/pod.ts';
+import { type RestoreSpec, restoreResource, restoreType } from '../../members/backup/restore-resource.ts';
+import { backupNotesOf } from '../../members/backup/state.ts';
+import { timeOf } from '../../members/facts/objects.ts';
+import { answer } from '../../members/facts/observe.ts';
+import { isOpen, notesAnnotation, parseNotes } from '../../members/state.ts';
+import { createObject, deleteObject } from '../../members/steps/objects.ts';
+import { recordNotes } from '../../members/steps/state.ts';
+import {
+  type ActContext,
+  type Engine,
+  labelsOf,
+  type ObserveContext,
+  type StepOutcome,
+} from '../../reconciler/contract.ts';
+import { patchAsRead } from '../../reconciler/patch.ts';
+import { clusterFact, pullSecretsOf } from '../backup/observe.ts';
+import { tellCluster } from '../backup/steps.ts';
+import type { DeleteRequest } from './drill.ts';
+import { lastBackupOf } from './last-backup.ts';
+import { ownFacts } from './notes.ts';
+import { type CreateCluster, type RestoreFacts, type Source, sizeIn, type Target } from './plan.ts';
+import { planner } from './planner.ts';
+import type { ReplaceData } from './replace.ts';
+
+/** A restore has passes of its own, as a backup has. They make the resource of the new cluster, and nothing else. */
+export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec, RestoreFacts> {
+  const copied = databases.filter(({ copying }) => copying !== undefined);
+  const databaseOf = (kind: string) => copied.find(({ resource }) => resource.kind === kind);
+
+  const typeOf = (kind: string) => {
+    const found = databaseOf(kind);
+    return found && resourceTypeOf(found.resource);
+  };
+
+  const copyingOf = (kind: string) => databaseOf(kind)?.copying;
+
+  async function sourceOf(spec: RestoreSpec, context: ObserveContext): Promise<Source> {
+    const { key, kube, resource, signal } = context;
+    const at = spec.at && new Date(spec.at).toISOString();
+    const asked = { ...askedBy(resource), image: ownImage(), ...(at && { at }) };
+    if (spec.from) {
+      const { kind, location: folder, to, encryption } = spec.from;
+      const isEncrypted = encryption !== undefined;
+      const origin = { ...asked, to, folder, isEncrypted, ...(encryption && { encryption }) };
+      return withCluster(origin, kind, undefined, context);
+    }
+    const { of } = spec;
+    // Without a moment, the same Restore would do something else each time that it is applied.
+    if (spec.backup === undefined && (!of || !at))
+      return {
+        missing: `neither spec.backup nor spec.from is there, nor spec.of with spec.at`,
+        action: 'name the backup in spec.backup',
+      };
+    const name = spec.backup ?? (of && at && (await lastBackupOf(of, at, typeOf(of.kind), context)));
+    if (!name)
+      return {
+        missing: `no backup of ${of?.kind} ${of?.name} was complete by ${at}`,
+        action: 'ask for a later moment: "kubectl get backups" shows what there is',
+      };
+    const backup = await kube.get(backupType, key.namespace, name, signal);
+    const said = `Backup ${name}`;
+    if (!backup)
+      return { missing: `there is no ${said}`, action: 'name one of "kubectl get backups"', isGone: true };
+    const notes = backupNotesOf(backup);
+    if (notes?.ended?.failed) return { missing: `${said} failed`, action: 'name one that is complete' };
+    if (!notes?.ended) return { awaited: `${said} is not complete yet` };
+    const { to, folder, isEncrypted, encryption } = notes;
+    const origin = { ...asked, to, folder, isEncrypted, ...(encryption && { encryption }) };
+    const { cluster, member } = backup['spec'] as BackupSpec;
+    const found = await withCluster(origin, cluster.kind, cluster.name, context);
+    if (!('origin' in found)) return found;
+    const { counts } = notes.ended.complete ?? {};
+    return { ...found, ...(member !== undefined && { member }), ...(counts && { counts }) };
+  }
+
+  async function withCluster(
+    origin: Origin,
+    kind: string,
+    name: string | undefined,
+    { key, kube, resource, signal }: ObserveContext,
+  ): Promise<Source> {
+    const type = typeOf(kind);
+    if (!type) {
+      const kinds = copied.map(({ resource }) => resource.kind).join(', ');
+      return {
+        missing: `there are no backups of kind "${kind}"`,
+        action: `name one of these kinds: ${kinds}`,
+      };
+    }
+    if (origin.at !== undefined && copyingOf(kind)?.log === undefined)
+      return {
+        missing: `of a ${kind}, only backups are kept, and not all that is written between them`,
+        action: 'leave out spec.at',
+      };
+    const cluster = name === undefined ? undefined : await kube.get(type, key.namespace, name, signal);
+    // The spec has the values of its preset, which may be another one by now, or gone: no restore must depend on it.
+    const { preset: _preset, ...values } = (cluster?.['spec'] ?? {}) as { preset?: string };
+    const clusterSpec = cluster?.['spec'] ? values : null;
+    const of = cluster ? { name: cluster.metadata.name, uid: cluster.metadata.uid ?? '' } : null;
+    const { smallest = {}, isEachAlone, isUnpacked } = copyingOf(kind) ?? {};
+    const { drill } = (resource?.['spec'] ?? {}) as Partial<RestoreSpec>;
+    return {
+      origin: origin.to.claim && !drill ? { ...origin, releasesClaim: true } : origin,
+      apiVersion: apiVersionOf(type),
+      kind,
+      clusterSpec,
+      smallest,
+      of,
+      ...(isEachAlone && { isEachAlone }),
+      ...(isUnpacked && { isUnpacked }),
+    };
+  }
+
+  async function targetOf(
+    spec: RestoreSpec,
+    source: Source,
+    context: ObserveContext,
+  ): Promise<Target | null> {
+    if ('origin' in source) return clusterOf(source.kind, spec, source.origin, context);
+    // With the resource of the backup its kind is gone. What this very restore has begun is known all the same.
+    for (const { resource } of copied) {
+      const cluster = await clusterOf(resource.kind, spec, undefined, context);
+      if (cluster?.isOurs || cluster?.isReplaced) return cluster;
+    }
+    return null;
+  }
+
+  async function clusterOf(
+    kind: string,
+    spec: RestoreSpec,
+    wanted: Origin | undefined,
+    context: ObserveContext,
+  ): Promise<Target | null> {
+    const { key, kube, resource, signal } = context;
+    const database = databaseOf(kind);
+    const { name, replace } = spec.cluster;
+    const cluster =
+      database && (await kube.get(resourceTypeOf(database.resource), key.namespace, name, signal));
+    if (!cluster) return null;
+    const { annotations = {}, uid = '', resourceVersion = '', deletionTimestamp } = cluster.metadata;
+    const asked = askedBy(resource);
+    const labels = labelsOf({ engine: database.name, namespace: key.namespace, name });
+    const [claims, pods] = await Promise.all(
+      [resourceTypes.claim, resourceTypes.pod].map((each) =>
+        kube.list(each, { namespace: key.namespace, labels, signal }),
+      ),
+    );
+    // `kubectl replace` wipes the annotations of the cluster and of this Restore. The PVCs still tell that it is done.
+    const onClaims = claims?.items.flatMap(
+      (claim) => (controllerOf(claim) && claim.metadata.annotations?.[originAnnotation]) || [],
+    );
+    const texts = [
+      annotations[originAnnotation] ?? (replace ? onClaims?.[0] : undefined),
+      annotations[replacementAnnotation],
+    ];
+    const [begun, next] = texts.map((text) => {
+      const origin = parseOrigin(text);
+      return origin === 'damaged' ? undefined : origin;
+    });
+    // From which backup it gets to a moment does not matter, and older ones go.
+    const isWanted = ({ folder, at }: Origin) =>
+      !wanted || (at === wanted.at && (spec.of !== undefined || folder === wanted.folder));
+    const isOurs = (origin: Origin | undefined) => {
+      if (!origin || !isWanted(origin)) return false;
+      if (origin.restore === asked.restore) return true;
+      // What another one has begun counts for this one where it is the very same backup, and the cluster stays.
+      if (wanted === undefined || deletionTimestamp !== undefined) return false;
+      // Who asks for the same under another name wants to have it once more.
+      return !replace || isNamed(origin, asked);
+    };
+    const later = [next, begun].find((origin) => origin && isLater(origin, asked));
+    const notes = parseNotes(annotations[notesAnnotation], Number.POSITIVE_INFINITY);
+    const warning = database.copying?.warning?.(cluster['spec'] ?? {});
+    const serves = isAvailable(cluster);
+    const formed = notes.state === 'recorded' && isOpen(notes.notes);
+    return {
+      ...{ uid, resourceVersion, isDeleting: deletionTimestamp !== undefined, serves },
+      ...{ isOurs: isOurs(begun), isReplaced: isOurs(next) },
+      ...(replace && begun && begun.restore !== asked.restore && { wasBefore: true as const }),
+      ...(warning && { warning }),
+      ...(later && { laterBackup: later.folder }),
+      ...pullSecretsOf(pods?.items ?? []),
+      mayEnd: claims?.items.length !== 0 || !serves,
+      formed,
+      ...(begun?.releasesClaim &&
+        claims?.items.length &&
+        pods?.items.some(restores) && { mountsBackup: true }),
+      createdAtMs: timeOf(cluster.metadata.creationTimestamp),
+      size: sizeIn(cluster['spec'] ?? {}),
+      ...(spec.drill &&
+        formed && { members: await clusterFact(database, { cluster: { kind, name } }, context) }),
+    };
+  }
+
+  return {
+    ...planner,
+    owned: [resourceTypes.pod],
+    creates: copied.map(({ resource }) => resource),
+    async observe(context) {
+      const { key, resource } = context;
+      const spec = resource?.['spec'] as RestoreSpec | undefined;
+      const none = { missing: 'there is no spec', action: 'write one' };
+      const source = await answer(async () => (spec?.cluster ? sourceOf(spec, context) : none));
+      const target = await answer(async () =>
+        spec?.cluster && source.ok ? targetOf(spec, source.value, context) : null,
+      );
+      const pods = await answer(() => jobPodsOf(context));
+      return {
+        namespace: key.namespace,
+        resource: resource ? ownFacts(resource.metadata) : null,
+        source,
+        target,
+        pods,
+      };
+    },
+    // How far the cluster is, no event tells this one.
+    look: {
+      answers: ({ resource }) => (resource?.isDone ? {} : undefined),
+      ask: async () => null,
+    },
+    steps: {
+      recordNotes: recordNotes(restoreResource),
+      createCluster,
+      createPod: createObject,
+      deletePod: deleteObject,
+      replaceData,
+      tellCluster: tellCluster(databases),
+      deleteRequest,
+    },
+  };
+
+  /** Asks the cluster, as it was seen, to put aside what it has and to begin with the backup. */
+  async function replaceData(
+    { kind, name, uid, resourceVersion, origin }: ReplaceData,
+    context: ActContext,
+  ): Promise<StepOutcome> {
+    const type = typeOf(kind);
+    if (!type) throw new Error(`there is no kind ${kind}`);
+    const metadata = { uid, resourceVersion, annotations: { [replacementAnnotation]: origin } };
+    return patchAsRead(type, { metadata }, context, { namespace: context.key.namespace, name });
+  }
+
+  /** Makes the resource of the new cluster. Where somebody was faster, the next pass says so. */
+  async function createCluster({ object }: CreateCluster, context: ActContext): Promise<StepOutcome> {
+    const { kube, signal } = context;
+    const type = typeOf(object.kind);
+    if (!type) throw new Error(`there is no kind ${object.kind}`);
+    try {
+      const { kind, metadata } = await kube.create(type, object, signal);
+      return { outcome: 'done', object: { kind, name: metadata.name, uid: metadata.uid ?? '' } };
+    } catch (error) {
+      if (!isError(error, 'KUBE_EXISTS')) throw error;
+      return { outcome: 'moved', detail: 'there is a cluster of that name by now' };
+    }
+  }
+}
+
+const isAvailable = (cluster: KubeObject): boolean =>
+  ((cluster['status'] ?? {}) as { conditions?: KubeCondition[] }).conditions?.some(
+    ({ type, status }) => type === 'Available' && status === 'True',
+  ) === true;
+
+const askedBy = (resource: KubeObject | undefined) => ({
+  restore: resource?.metadata.uid ?? '',
+  // Users of the kinds of other operators delete theirs, and create it again to have the same once more.
+  ...(resource?.kind === restoreType.kind && { restoreName: resource.metadata.name }),
+  askedAtMs: timeOf(resource?.metadata.creationTimestamp),
+});
+
+const isNamed = (origin: Origin, { restoreName }: { restoreName?: string }): boolean =>
+  restoreName !== undefined && origin.restoreName === restoreName;
+
+/** Deletes the drill itself. Kubernetes takes its cluster away, which belongs to it. */
+async function deleteRequest(
+  { name, uid }: DeleteRequest,
+  { kube, key, signal }: ActContext,
+): Promise<StepOutcome> {
+  await kube.delete(restoreType, key.namespace, name, { uid }, signal);
+  return { outcome: 'done', object: { kind: restoreType.kind, name, uid } };
+}

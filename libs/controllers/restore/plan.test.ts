@@ -1,0 +1,204 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { BackupPodFact } from '../../members/backup/facts.ts';
+import { restoreSpec } from '../../members/backup/restore-resource.ts';
+import { digest } from '../../reconciler/digest.ts';
+import type { TellCluster } from '../backup/plan.ts';
+import { plan, type RestoreFacts, type Target } from './plan.ts';
+
+const nowMs = Date.parse('2026-12-17T03:00:00Z');
+const origin = {
+  ...{ restore: 'back', to: { claim: { name: 'backups' } }, folder: 'shop/1', isEncrypted: false },
+  ...{ askedAtMs: nowMs, image: 'quorate:1' },
+};
+const cluster: Target = {
+  ...{ uid: 'c', resourceVersion: '7', createdAtMs: nowMs },
+  ...{ isOurs: false, isDeleting: false, isReplaced: false, formed: true, mayEnd: true, serves: true },
+};
+const reader: BackupPodFact = {
+  ...{
+    name: `orders-verify-${digest(['restore', 'shop/1']).slice(0, 8)}`,
+    uid: 'p',
+    deleting: false,
+    createdAtMs: 0,
+    phase: 'Running',
+    ip: '10.0.0.1',
+  },
+  ...{ endedAtMs: null, taken: null, isVerified: false, failed: null, trouble: null },
+};
+
+const verified = { phase: 'Succeeded', isVerified: true, endedAtMs: nowMs };
+
+function planFor(
+  target: Partial<Target> | null,
+  {
+    replace = true,
+    pod,
+    member,
+    at,
+    askedAtMs = nowMs,
+  }: {
+    replace?: boolean;
+    pod?: Partial<BackupPodFact>;
+    member?: string;
+    at?: string;
+    askedAtMs?: number;
+  } = {},
+) {
+  const facts: RestoreFacts = {
+    namespace: 'ns',
+    resource: {
+      name: 'back',
+      uid: 'r',
+      resourceVersion: '1',
+      generation: 1,
+      createdAtMs: askedAtMs,
+      isDone: false,
+    },
+    source: {
+      ok: true,
+      value: {
+        ...{
+          origin: { ...origin, ...(at && { at }) },
+          apiVersion: 'v1',
+          kind: 'Shop',
+          clusterSpec: { size: 3 },
+          smallest: {},
+        },
+        ...{ of: { name: 'orders', uid: 'c' }, ...(member && { member }) },
+      },
+    },
+    target: { ok: true, value: target && { ...cluster, ...target } },
+    pods: { ok: true, value: pod ? [{ ...reader, ...pod }] : [] },
+  };
+  const decided = plan(
+    restoreSpec.parse({ backup: 'b', cluster: { name: 'orders', replace } }),
+    facts,
+    nowMs,
+  );
+  return [decided.reason, ...decided.steps.map(({ step }) => step)];
+}
+
+test('a new cluster begins with the backup, and that it did is noted', () => {
+  assert.deepEqual(planFor(null), ['Creating', 'createCluster']);
+  assert.deepEqual(planFor({ isOurs: true, formed: false }), ['Beginning']);
+  assert.deepEqual(planFor({ isOurs: true }), ['Complete', 'recordNotes']);
+});
+
+test('a new cluster begins only when it is known that the log leads to the moment that was asked for', () => {
+  const at = '2026-12-17T02:00:00.000Z';
+  const name = `orders-verify-${digest(['restore', 'shop/1', at]).slice(0, 8)}`;
+  assert.deepEqual(planFor(null, { at }), ['Verifying', 'createPod']);
+  assert.deepEqual(planFor(null, { at, pod: reader }), ['Verifying', 'createPod'], 'that is of another one');
+  const failed = { code: 'LOG_MISSING', message: 'not kept', retryable: false };
+  const refused = { name, phase: 'Failed', failed };
+  assert.deepEqual(planFor(null, { at, pod: refused }), ['BackupUnfit', 'recordNotes']);
+  assert.deepEqual(planFor(null, { at, pod: { ...verified, name } }), [
+    'Creating',
+    'createCluster',
+    'deletePod',
+  ]);
+});
+
+test('a cluster that is there is replaced only on request, and only where what it has can stay', () => {
+  // Both are over, so neither strikes weeks later, when the cluster serves nobody for a moment.
+  assert.deepEqual(planFor({}, { replace: false }), ['ClusterExists', 'recordNotes']);
+  assert.deepEqual(planFor({ mayEnd: false }), ['NoClaims', 'recordNotes']);
+  assert.deepEqual(planFor({ isDeleting: true }, { replace: false }), ['ClusterEnding']);
+});
+
+test('the whole backup is read before it replaces anything', () => {
+  assert.deepEqual(planFor({}), ['Verifying', 'createPod']);
+  assert.deepEqual(planFor({}, { pod: {} }), ['Verifying']);
+  assert.deepEqual(planFor({}, { pod: verified }), ['Replacing', 'replaceData', 'deletePod']);
+  assert.deepEqual(planFor({ isReplaced: true }), ['Replacing']);
+});
+
+test('a reader that was ended before it had read all proves nothing', () => {
+  const ended = { phase: 'Succeeded', endedAtMs: nowMs - 10_000 };
+  assert.deepEqual(planFor({}, { pod: ended }), ['Retrying', 'deletePod']);
+});
+
+test('a restore that could not begin for a day is over: the cluster has other data by now', () => {
+  const dayMs = 24 * 3_600_000;
+  const tooLate = ['TooLate', 'recordNotes'];
+  assert.deepEqual(planFor({}, { askedAtMs: nowMs - dayMs - 1 }), tooLate);
+  assert.deepEqual(planFor({}, { askedAtMs: nowMs - dayMs - 1, pod: {} }), ['Verifying']);
+  assert.deepEqual(planFor({}, { pod: { ...verified, endedAtMs: nowMs - dayMs - 1 } }), tooLate);
+});
+
+test('a damaged backup replaces nothing, and a store that does not answer is asked again', () => {
+  const failed = { code: 'BACKUP_DAMAGED', message: 'not as it was kept', retryable: false };
+  assert.deepEqual(planFor({}, { pod: { phase: 'Failed', failed } }), ['BackupUnfit', 'recordNotes']);
+  const late = { ...failed, retryable: true };
+  const pod = { phase: 'Failed', failed: late, endedAtMs: nowMs - 1000 };
+  assert.deepEqual(planFor({}, { pod }), ['Retrying']);
+  assert.deepEqual(planFor({}, { pod: { ...pod, endedAtMs: nowMs - 10_000 } }), ['Retrying', 'deletePod']);
+});
+
+test('what one member had replaces nothing once the cluster serves again, and never will', () => {
+  const only = { member: 'orders-3', pod: verified };
+  assert.deepEqual(planFor({ serves: false }, only), ['Replacing', 'replaceData', 'deletePod']);
+  assert.deepEqual(planFor({}, only), ['ServesAgain', 'recordNotes']);
+  assert.deepEqual(planFor({ uid: 'another' }, only), ['Replacing', 'replaceData', 'deletePod']);
+});
+
+test('a drill reads what it has restored, tells the cluster whether that is all, and takes it away', () => {
+  const hourMs = 3_600_000;
+  const members = {
+    ...{ engine: 'shop', kind: 'Shop', name: 'orders-drill', uid: 'd', place: null },
+    hosts: ['orders-drill-0.orders-drill.ns.svc'],
+  };
+  /** `formed` is `null` before there is a cluster. */
+  const endOf = (formed: boolean | null, afterMs: number, pod?: Partial<BackupPodFact>) => {
+    const facts: RestoreFacts = {
+      namespace: 'ns',
+      resource: {
+        ...{ name: 'd', uid: 'r', resourceVersion: '1', generation: 1 },
+        createdAtMs: nowMs,
+        isDone: false,
+      },
+      source: {
+        ok: true,
+        value: {
+          ...{ origin, apiVersion: 'v1', kind: 'Shop', clusterSpec: {}, smallest: {} },
+          ...{ of: { name: 'orders', uid: 'c' }, counts: { keys: 5 } },
+        },
+      },
+      target: { ok: true, value: formed === null ? null : { ...cluster, isOurs: true, formed, members } },
+      pods: {
+        ok: true,
+        value: pod ? [{ ...reader, name: 'd-read', createdAtMs: nowMs + 9000, ...pod }] : [],
+      },
+    };
+    const spec = restoreSpec.parse({ backup: 'b', cluster: { name: 'orders-drill' }, drill: true });
+    const { reason, steps } = plan(spec, facts, nowMs + afterMs);
+    const [tell] = steps.map(({ args }) => (args as Partial<TellCluster>).last?.message);
+    return [reason, steps.map(({ step }) => step), tell];
+  };
+  const told = ['tellCluster', 'deleteRequest'];
+  const never = 'the backup did not become a cluster that serves within 12 h';
+  const first = { name: reader.name.replace('orders', 'orders-drill') };
+  assert.deepEqual(endOf(null, 0), ['Verifying', ['createPod'], undefined]);
+  assert.deepEqual(endOf(null, 0, { ...first, ...verified }), [
+    'Creating',
+    ['createCluster', 'deletePod'],
+    undefined,
+  ]);
+  const damaged = { code: 'DAMAGED', message: 'it is damaged', retryable: false };
+  const refuted = ['Refuted', told, 'the backup cannot be restored: it is damaged'];
+  assert.deepEqual(endOf(null, 0, { ...first, phase: 'Failed', failed: damaged }), refuted);
+  assert.deepEqual(endOf(false, hourMs), ['Beginning', [], undefined]);
+  assert.deepEqual(endOf(false, 12 * hourMs), ['Refuted', told, never]);
+  assert.deepEqual(endOf(true, 60_000), ['Reading', ['createPod'], undefined]);
+  assert.deepEqual(endOf(true, 60_000, {}), ['Reading', [], undefined]);
+  const all = 'the backup was restored, served within 9 s, and was read: 6 keys';
+  assert.deepEqual(endOf(true, 60_000, { counts: { keys: 6 } }), ['Proven', told, all]);
+  const less = 'the backup has at least 5 keys, and what was restored has 1 key';
+  assert.deepEqual(endOf(true, 60_000, { counts: { keys: 1 } }), ['Refuted', told, less]);
+  const failed = { code: 'UNREACHABLE', message: 'it does not answer', retryable: true };
+  const lost = { phase: 'Failed', failed, endedAtMs: nowMs };
+  assert.deepEqual(endOf(true, 60_000, lost), ['Reading', ['deletePod'], undefined]);
+  const unread = 'the backup was restored, and could not be read: it does not answer';
+  assert.deepEqual(endOf(true, 12 * hourMs, lost), ['Refuted', told, unread]);
+});

@@ -1,0 +1,38 @@
+import type { RestoreState } from '../../members/backup/restore-resource.ts';
+import type { Plan } from '../../reconciler/contract.ts';
+import type { RestoreNotes } from './notes.ts';
+
+/** What a Restore says of itself. */
+
+const lookAgainMs = 2000;
+
+const status = (
+  state: RestoreState,
+  isComplete: boolean,
+  reason: string,
+  message: string,
+): Plan['status'] => ({
+  state,
+  conditions: [{ type: 'Complete', status: isComplete ? 'True' : 'False', reason, message }],
+});
+
+export const waiting = (reason: string, message: string, state: RestoreState = 'Waiting'): Plan => ({
+  ...{ reason, message, steps: [], requeueAfterMs: lookAgainMs },
+  status: status(state, false, reason, message),
+});
+
+export const served = (message: string): Plan => ({
+  ...{ reason: 'Complete', message, steps: [] },
+  status: status('Complete', true, 'Complete', message),
+});
+
+export const failed = ({ reason, message }: NonNullable<RestoreNotes['failed']>): Plan => ({
+  ...{ reason, message, steps: [] },
+  status: status('Failed', false, reason, message),
+});
+
+export const blocked = (reason: string, rule: string, evidence: string, action: string): Plan => ({
+  ...waiting(reason, evidence),
+  requeueAfterMs: 10_000,
+  blocked: { rule, evidence, action },
+});

@@ -1,0 +1,48 @@
+import { resourceTypeOf } from '../../kube/definition.ts';
+import type { KubeObject } from '../../kube/object.ts';
+import { notesAnnotation } from '../../members/state.ts';
+import { recordNotes } from '../../members/steps/state.ts';
+import type { ActContext, Engine, StepOutcome } from '../../reconciler/contract.ts';
+import { patchAsRead } from '../../reconciler/patch.ts';
+import { editTo, isPinned, upgradeAnnotation, versionAndBuild } from './clusters.ts';
+import { observeUpgrade } from './observe.ts';
+import { planner, type SetVersion, type UpgradeFacts } from './plan.ts';
+import { type UpgradeSpec, upgradeResource, upgradeType } from './resource.ts';
+
+/** An upgrade has passes of its own. They set the version in the spec of clusters, and nothing else. */
+export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec, UpgradeFacts> {
+  async function setVersion(
+    { kind, cluster, from, to }: SetVersion,
+    context: ActContext,
+  ): Promise<StepOutcome> {
+    const { key, kube, resource, signal } = context;
+    const database = databases.find((each) => each.resource.kind === kind);
+    if (!database) throw new Error(`there is no kind ${kind}`);
+    const type = resourceTypeOf(database.resource);
+    const [namespace = '', name = ''] = cluster.split('/');
+    const present = await kube.get(type, namespace, name, signal);
+    if (!present || isPinned(present) || versionAndBuild(present, to).version !== from)
+      return { outcome: 'moved', detail: 'the cluster has changed since it was read' };
+    const upgrade = await kube.get(upgradeType, key.namespace, key.name, signal);
+    if (!upgrade || standingOf(upgrade) !== standingOf(resource))
+      return { outcome: 'moved', detail: 'the upgrade was paused, stopped or deleted meanwhile' };
+
+    const { uid = '', resourceVersion } = present.metadata;
+    const metadata = { uid, resourceVersion, annotations: { [upgradeAnnotation]: upgrade.metadata.uid } };
+    return patchAsRead(type, { metadata, spec: editTo(present, to) }, context, { namespace, name });
+  }
+
+  return {
+    ...{ ...planner, owned: [] },
+    observe: (context) => observeUpgrade(databases, context),
+    steps: { recordNotes: recordNotes(upgradeResource), setVersion },
+  };
+}
+
+/** All of an upgrade that its plans go by. */
+const standingOf = (upgrade: KubeObject | undefined): string =>
+  JSON.stringify([
+    upgrade?.metadata.uid,
+    upgrade?.['spec'],
+    upgrade?.metadata.annotations?.[notesAnnotation],
+  ]);

@@ -1,0 +1,113 @@
+import { setImmediate } from 'node:timers/promises';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import type { ReadableKube } from '../../kube/kube.ts';
+import { mergePatch } from '../../kube/merge-patch.ts';
+import { apiVersionOf, type KubeObject } from '../../kube/object.ts';
+import { restoreType } from '../../members/backup/restore-resource.ts';
+import { readAs } from '../../members/backup/state.ts';
+import { notesAnnotation } from '../../members/state.ts';
+import type { Engine, ObserveContext } from '../../reconciler/contract.ts';
+import { decide } from '../../reconciler/decide.ts';
+import { forecast } from '../../reconciler/forecast.ts';
+import { observeAhead } from '../../reconciler/observe-for-forecast.ts';
+import { whyUnfit } from '../../reconciler/spec-limits.ts';
+import { presetReasons } from '../preset/plan.ts';
+import { clusterFact, editedTo, healthOf, isPinned, nameOf } from './clusters.ts';
+import { asking, planner, type UpgradeFacts, upgradeNotes } from './plan.ts';
+import { type UpgradeSpec, upgradeSpec, upgradesByLabel } from './resource.ts';
+
+/** The clusters that an Upgrade of this namespace may take, in the order in which it does. Throws as `Kube.list` does. */
+export async function chosenClusters(
+  database: Engine,
+  { selector }: UpgradeSpec,
+  { kube, namespace, signal }: { kube: ReadableKube; namespace: string; signal: AbortSignal },
+): Promise<KubeObject[]> {
+  const type = resourceTypeOf(database.resource);
+  const [own, others] = await Promise.all([
+    kube.list(type, { namespace, signal }),
+    kube.list(type, { labels: { [upgradesByLabel]: namespace }, signal }),
+  ]);
+  const isChosen = ({ metadata: { labels, deletionTimestamp } }: KubeObject) =>
+    !deletionTimestamp && Object.entries(selector).every(([label, value]) => labels?.[label] === value);
+  return [...own.items, ...others.items.filter(({ metadata }) => metadata.namespace !== namespace)]
+    .filter((cluster) => isChosen(cluster) && !isPinned(cluster) && !isOfDrill(cluster))
+    .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+}
+
+/** Such a cluster is there for minutes, to try a backup with the version that made it. */
+const isOfDrill = ({ metadata: { ownerReferences = [] } }: KubeObject): boolean =>
+  ownerReferences.some(
+    ({ apiVersion, kind }) => apiVersion === apiVersionOf(restoreType) && kind === restoreType.kind,
+  );
+
+/** So many clusters are asked at a time. */
+const askedAtOnce = 5;
+
+/** For so long a pass foresees whole upgrades, in milliseconds. A worker whose pass takes ten minutes counts as stuck. */
+const longestForeseeingMs = 5 * 60_000;
+
+/** What is wrong with a cluster that has the new version in its spec: is it well, is its next step blocked, or any step? */
+type Question = 'health' | 'next step' | 'all steps';
+
+export async function observeUpgrade(
+  databases: readonly Engine[],
+  context: ObserveContext,
+): Promise<UpgradeFacts> {
+  const { key, resource } = context;
+  if (!resource) return { resource: null, clusters: [] };
+  const { uid = '', resourceVersion = '', annotations } = resource.metadata;
+  const notes = readAs(upgradeNotes, annotations?.[notesAnnotation] ?? '');
+  const own = { uid, resourceVersion, notes };
+  const spec = upgradeSpec.safeParse(resource['spec']).data;
+  const database = databases.find((each) => each.resource.kind === spec?.kind);
+  if (!spec || !database) return { resource: own, clusters: null };
+
+  const chosen = await chosenClusters(database, spec, { ...context, namespace: key.namespace });
+  const facts = { resource: own, clusters: chosen.map((cluster) => clusterFact(cluster, spec.to, uid)) };
+  const { reason, about = [] } = planner.plan(spec, facts, Date.now());
+  if (reason !== asking) return facts;
+
+  const waiting = chosen.filter((cluster) => about.includes(nameOf(cluster)));
+  const answers: string[] = [];
+  const beganMs = performance.now();
+  while (waiting.length > 0) {
+    // One that is blocked refuses the upgrade, and a forecast costs up to a second.
+    const isWorthIt = answers.length === 0 && performance.now() - beganMs < longestForeseeingMs;
+    const ahead = isWorthIt ? 'all steps' : 'next step';
+    const some = waiting.splice(0, askedAtOnce).map(async (cluster) => {
+      const problem = await ask(database, editedTo(cluster, spec.to), notes ? 'health' : ahead, context);
+      return problem === undefined ? [] : [`${nameOf(cluster)}: ${problem}`];
+    });
+    answers.push(...(await Promise.all(some)).flat());
+  }
+  return { ...facts, answers };
+}
+
+/** What passes of this cluster would find wrong. A block at present is an answer to every question. */
+async function ask(
+  database: Engine,
+  resource: KubeObject,
+  question: Question,
+  context: ObserveContext,
+): Promise<string | undefined> {
+  const { kube, signal } = context;
+  const { namespace = '', name, generation = 0 } = resource.metadata;
+  const unfit = whyUnfit(resource['spec']);
+  if (unfit !== undefined) return unfit;
+  const key = { engine: database.name, namespace, name };
+  const { facts, objects } = await observeAhead(database, { key, kube, resource, signal }, true);
+  const nowMs = Date.now();
+  const { spec, plan } = decide(database, { spec: resource['spec'], deleting: false, facts, nowMs });
+  // The rules of the database speak only once the preset is taken.
+  if (plan.reason === presetReasons.taking)
+    return ask(database, mergePatch(resource, plan.steps[0]?.args) as KubeObject, question, context);
+  if (plan.blocked) return plan.blocked.evidence;
+  if (question === 'health')
+    return healthOf(resource, { ...plan.status, observedGeneration: generation }).unwell;
+  if (question === 'next step' || !database.simulate) return undefined;
+  const giveWay = () => setImmediate(undefined, { signal });
+  const foreseen = await forecast(database, { spec, resource, facts, objects, nowMs }, giveWay);
+  if (!foreseen) return `it cannot be foreseen: ${plan.message}`;
+  if (foreseen.end === 'rests') return undefined;
+  return foreseen.blocked?.evidence ?? `it would not come to rest: ${foreseen.message}`;
+}

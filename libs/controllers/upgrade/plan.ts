@@ -1,0 +1,269 @@
+import { z } from 'zod';
+import { durationMs } from '../../members/spec/duration.ts';
+import type { RecordNotes } from '../../members/steps/state.ts';
+import type { Blocked, Plan, Step } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
+import { type ClusterFact, isBehind, overreach } from './clusters.ts';
+import { type UpgradeSpec, type UpgradeState, upgradeResource, waveEnds } from './resource.ts';
+
+/**
+ * An upgrade edits the version of clusters as a person would, and their own passes do the rest. All that it must remember is noted
+ * on its resource before it acts on it. Pure.
+ */
+
+export const upgradeNotes = z.object({
+  /** A digest of what it began with. */
+  begunAs: z.string(),
+  /** In the order in which they are taken, each with the version that it had, and whether it was gone before its wave. */
+  clusters: z.array(z.object({ name: z.string(), from: z.string(), isGone: z.literal(true).optional() })),
+  /** The wave that has begun last, from 0. */
+  wave: z.number().int().min(0),
+  /** Since when all up to that wave are well, and what they said then of their last change. */
+  well: z.object({ sinceMs: z.number(), changedAtMs: z.number() }).optional(),
+  end: z.object({ state: z.enum(['Stopped', 'Complete']), message: z.string() }).optional(),
+});
+
+type Notes = z.infer<typeof upgradeNotes>;
+
+export interface UpgradeFacts {
+  resource: { uid: string; resourceVersion: string; notes: Notes | null } | null;
+  /** Those that it may take, by name; `null` where no database has its kind. */
+  clusters: ClusterFact[] | null;
+  /** What is wrong with those that the plan wanted asked, by what their members have said in this very pass. */
+  answers?: string[];
+}
+
+export interface SetVersion {
+  kind: string;
+  /** `<namespace>/<name>` */
+  cluster: string;
+  from: string;
+  to: string;
+}
+
+/** The reason of a plan that needs `answers` of the clusters that it is `about`. */
+export const asking = 'Asking';
+
+/** The notes of more would not fit into an annotation. */
+const mostClusters = 1000;
+/** So many get their version in one pass: then it looks whether one has failed. */
+const mostAtOnce = 20;
+/** What blocks or hinders a cluster for longer, or for `wellFor`, is a failure. In milliseconds. */
+const patienceMs = 60_000;
+
+interface World {
+  spec: UpgradeSpec;
+  resource: NonNullable<UpgradeFacts['resource']>;
+  clusters: ClusterFact[];
+  answers: string[] | undefined;
+  wellForMs: number;
+  nowMs: number;
+}
+
+interface Decided extends Omit<Plan, 'status' | 'steps'> {
+  state: UpgradeState;
+  steps?: Step[];
+}
+
+function plan(spec: UpgradeSpec | undefined, facts: UpgradeFacts, nowMs: number): Plan {
+  const { resource, clusters, answers } = facts;
+  if (!spec || !resource)
+    return { reason: 'Deleted', message: 'its clusters stay as they are', steps: [], status: undefined };
+  const wellForMs = durationMs(String(spec.wellFor)) ?? 0;
+  const world = { spec, resource, clusters: clusters ?? [], answers, wellForMs, nowMs };
+  const { notes } = resource;
+  const { state, steps = [], ...decided } = decide(world, clusters !== null);
+  const { reason, message } = decided;
+  const isOver = notes?.end !== undefined || spec.paused;
+  return {
+    // No event tells an upgrade of its clusters.
+    ...(!isOver && { requeueAfterMs: Math.min(Math.max(wellForMs / 10, 1000), 30_000) }),
+    ...{ ...decided, steps },
+    status: {
+      ...{ state, ...(notes && progressOf(world, notes)) },
+      conditions: [{ type: 'Complete', status: state === 'Complete' ? 'True' : 'False', reason, message }],
+    },
+  };
+}
+
+function decide(world: World, isKnown: boolean): Decided {
+  const { spec, resource } = world;
+  const { notes } = resource;
+  if (notes?.end) return ended(notes.end);
+  if (spec.paused) return { state: 'Paused', reason: 'Paused', message: 'no more clusters get the version' };
+  if (notes && notes.begunAs !== digestOf(spec)) {
+    return refused('SpecChanged', {
+      rule: 'an upgrade that has begun keeps its kind, version, selector and waves',
+      evidence: 'spec.kind, spec.to, spec.selector or spec.waves was changed',
+      action: 'take the edit back, or make another Upgrade',
+    });
+  }
+  if (!isKnown) {
+    const evidence = `no database has the kind ${spec.kind}`;
+    return refused('KindUnknown', {
+      rule: 'only clusters are upgraded',
+      evidence,
+      action: 'correct spec.kind',
+    });
+  }
+  return notes ? goOn(world, notes) : begin(world);
+}
+
+function begin(world: World): Decided {
+  const { spec, clusters, answers } = world;
+  const behind = clusters.filter((cluster) => isBehind(cluster, spec.to));
+  if (behind.length > mostClusters) {
+    return refused('TooMany', {
+      rule: `one upgrade takes at most ${mostClusters} clusters`,
+      evidence: `it would take ${behind.length}`,
+      action: 'choose fewer with spec.selector',
+    });
+  }
+  const unmeant = overreach(clusters, spec);
+  if (unmeant) return refused('Overreaching', unmeant);
+  // Who has the version already, e.g. from an upgrade that was stopped, counts as a wave before the first.
+  const unwell = clusters.filter(({ version, unwell }) => version === spec.to && unwell);
+  if (unwell.length > 0) return { ...waitingFor(unwell), state: 'Waiting' };
+  if (!answers) return { ...ask(behind), state: 'Waiting' };
+  if (answers.length > 0) {
+    return refused('Foreseen', {
+      rule: 'no upgrade begins that a rule would block for one of its clusters',
+      evidence: some(answers),
+      action: 'mend these clusters, leave them out with spec.selector, or correct spec.to',
+    });
+  }
+  const taken = behind.map(({ name, version }) => ({ name, from: version }));
+  const notes = { begunAs: digestOf(spec), clusters: taken, wave: 0 };
+  if (taken.length === 0) return end(world, notes, 'Complete', `no cluster is behind ${spec.to}`);
+  return note(world, notes, 'Beginning', `wave 1 begins, with ${taken.length} clusters to go`);
+}
+
+function goOn(world: World, notes: Notes): Decided {
+  const { spec, clusters, answers, wellForMs, nowMs } = world;
+  const ends = waveEnds(spec.waves, notes.clusters.length);
+  const { well, ...unsettled } = notes;
+  const begun = notes.clusters
+    .slice(0, ends[notes.wave])
+    .map((noted, index) => ({
+      ...noted,
+      isEarlier: index < (ends[notes.wave - 1] ?? 0),
+      cluster: clusters.find(({ name }) => name === noted.name),
+    }))
+    .filter(({ isGone }) => !isGone);
+  const failures = begun.flatMap((each) => {
+    const failure = failureOf(world, each, each.isEarlier || well !== undefined);
+    return failure === undefined ? [] : [`${each.name}: ${failure}`];
+  });
+  if (failures.length > 0) return end(world, notes, 'Stopped', some(failures));
+
+  const present = begun.flatMap(({ cluster }) => cluster ?? []);
+  const unwell = present.filter((cluster) => cluster.unwell);
+  if (well && unwell.length > 0) return note(world, unsettled, 'Waiting', waitingFor(unwell).message);
+  const next = present.filter(({ version, unwell }) => version !== spec.to && !unwell).slice(0, mostAtOnce);
+  if (next.length > 0) {
+    const steps = next.map(({ name: cluster, version: from }): Step => {
+      const args: SetVersion = { kind: spec.kind, cluster, from, to: spec.to };
+      const why = `${cluster}: from ${from} to ${spec.to}, in wave ${notes.wave + 1}`;
+      return { step: 'setVersion', subject: cluster, why, args };
+    });
+    const message = `${some(next.map(({ name }) => name))}: to ${spec.to}`;
+    return { state: 'Running', reason: 'Upgrading', message, steps, requeueAfterMs: 1000 };
+  }
+  if (unwell.length > 0) return waitingFor(unwell);
+
+  const changedAtMs = Math.max(0, ...present.map((cluster) => cluster.changedAtMs));
+  const allWell = `all ${present.length} that have ${spec.to} are well`;
+  if (!well) return note(world, { ...notes, well: { sinceMs: nowMs, changedAtMs } }, 'Watching', allWell);
+  const relapsed = present.filter((cluster) => cluster.changedAtMs > well.changedAtMs);
+  if (relapsed.length > 0)
+    return end(
+      world,
+      notes,
+      'Stopped',
+      some(relapsed.map(({ name }) => `${name}: was not well for a moment`)),
+    );
+  const untilMs = well.sinceMs + wellForMs;
+  if (nowMs < untilMs) {
+    const message = `${allWell}, and must stay so until ${new Date(untilMs).toISOString()}`;
+    return { state: 'Running', reason: 'Watching', message };
+  }
+  // A status is as old as the last pass, and Quorate may have been away. So the members themselves have the last word.
+  if (!answers) return ask(present);
+  if (answers.length > 0) return note(world, unsettled, 'Waiting', `waiting for ${some(answers)}`);
+  if (notes.wave + 1 >= ends.length) return end(world, notes, 'Complete', allWell);
+  const message = `${allWell}, so wave ${notes.wave + 2} begins`;
+  const coming = notes.clusters.slice(ends[notes.wave], ends[notes.wave + 1]);
+  const marked = notes.clusters.map((noted) =>
+    coming.includes(noted) && !clusters.some(({ name }) => name === noted.name)
+      ? { ...noted, isGone: true as const }
+      : noted,
+  );
+  return note(world, { ...unsettled, clusters: marked, wave: notes.wave + 1 }, 'NextWave', message);
+}
+
+/** Why this cluster of a wave that has begun stops everything, if it does. */
+function failureOf(
+  { spec, wellForMs, nowMs }: World,
+  { cluster, from, isEarlier }: { cluster: ClusterFact | undefined; from: string; isEarlier: boolean },
+  wasWell: boolean,
+): string | undefined {
+  if (!cluster) return isEarlier ? undefined : 'it is gone, or is chosen no more';
+  const { version, isTold, unwell, isBusy, troubledSinceMs = nowMs + 1 } = cluster;
+  if (version !== spec.to)
+    return isTold || wasWell || version !== from ? `somebody has set its version to ${version}` : undefined;
+  const isLasting = nowMs - troubledSinceMs >= Math.min(wellForMs, patienceMs);
+  return isLasting || (wasWell && !isBusy) ? unwell : undefined;
+}
+
+function progressOf({ spec, clusters }: World, notes: Notes): { wave: string; upgraded: string } {
+  const waves = waveEnds(spec.waves, notes.clusters.length).length;
+  const names = new Set(notes.clusters.flatMap(({ name, isGone }) => (isGone ? [] : name)));
+  const count = names.size;
+  const done = clusters.filter(
+    ({ name, version, unwell }) => names.has(name) && version === spec.to && !unwell,
+  );
+  return {
+    wave: `${Math.min(notes.wave + 1, waves)} of ${waves}`,
+    upgraded: `${notes.end?.state === 'Complete' ? count : done.length} of ${count}`,
+  };
+}
+
+const digestOf = ({ kind, to, selector, waves }: UpgradeSpec): string =>
+  digest({ kind, to, selector, waves });
+
+const some = (texts: string[]): string =>
+  [...texts.slice(0, 3), ...(texts.length > 3 ? [`and ${texts.length - 3} more`] : [])].join('; ');
+
+const waitingFor = (clusters: ClusterFact[]): Decided => ({
+  ...{ state: 'Running', reason: 'Waiting' },
+  message: `waiting for ${some(clusters.map(({ name, unwell }) => `${name}: ${unwell}`))}`,
+});
+
+const ask = (clusters: ClusterFact[]): Decided => ({
+  ...{ state: 'Running', reason: asking, message: 'the members are asked', requeueAfterMs: 1000 },
+  about: clusters.map(({ name }) => name),
+});
+
+const refused = (reason: string, blocked: Blocked): Decided => ({
+  ...{ state: 'Waiting', reason, message: blocked.evidence, blocked, requeueAfterMs: 60_000 },
+});
+
+function note({ resource }: World, notes: Notes, reason: string, message: string): Decided {
+  const args: RecordNotes<Notes> = { uid: resource.uid, resourceVersion: resource.resourceVersion, notes };
+  return { state: 'Running', reason, message, steps: [{ step: 'recordNotes', why: message, args }] };
+}
+
+const end = (world: World, notes: Notes, state: 'Stopped' | 'Complete', message: string): Decided =>
+  note(world, { ...notes, end: { state, message } }, state === 'Stopped' ? 'Stopping' : 'Ending', message);
+
+function ended({ state, message }: NonNullable<Notes['end']>): Decided {
+  const blocked = {
+    rule: 'one failure stops an upgrade for good',
+    evidence: message,
+    action: 'mend that cluster or set its version back; another Upgrade takes the rest',
+  };
+  return { state, reason: state, message, ...(state === 'Stopped' && { blocked }) };
+}
+
+/** Raise the version with every change of what is decided for the same facts. */
+export const planner = { name: 'upgrade', version: 2, resource: upgradeResource, plan };

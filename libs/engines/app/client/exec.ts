@@ -1,0 +1,35 @@
+import type { Facts } from '../../../members/facts/facts.ts';
+import { answer, observe } from '../../../members/facts/observe.ts';
+import type { ObserveContext } from '../../../reconciler/contract.ts';
+import { withoutSecrets } from '../../../reconciler/quoted-secrets.ts';
+import type { AppSaid } from '../facts.ts';
+import { appSpec } from '../resource.ts';
+import { appRules } from '../rules.ts';
+import { leaverOf } from '../runbook.ts';
+
+/** How long a command may take to answer, in milliseconds. */
+const answerTimeoutMs = 5000;
+
+/**
+ * What Kubernetes knows of the members, what each is in its own word, and whether the one that is to go next may leave: nobody
+ * else is asked that.
+ */
+export async function observeApp(context: ObserveContext): Promise<Facts<AppSaid>> {
+  const { key, kube, resource, signal } = context;
+  const spec = appSpec.safeParse(resource?.['spec']).data;
+  const run = (name: string, command: string[]) =>
+    answer(async () => {
+      const pod = { namespace: key.namespace, name, container: appRules.name };
+      const { exitCode, output } = await kube.exec(pod, command, { timeoutMs: answerTimeoutMs, signal });
+      const lastLine = output.trim().split('\n').at(-1)?.trim() ?? '';
+      // A program that complains may quote a password of its environment.
+      return { exitCode, words: withoutSecrets(lastLine, resource, [key.namespace, key.name]).slice(0, 300) };
+    });
+  const ask = async ({ name }: { name: string }): Promise<AppSaid> =>
+    spec?.role ? { role: await run(name, spec.role) } : {};
+  const facts = await observe(appRules, { ask, isAnswer: () => true }, context);
+  const leaver = spec?.leave && leaverOf(spec, facts);
+  if (!leaver || !spec?.leave) return facts;
+  const said = { ...facts.members[leaver], leave: await run(leaver, spec.leave) };
+  return { ...facts, members: { ...facts.members, [leaver]: said } };
+}

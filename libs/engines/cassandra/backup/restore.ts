@@ -1,0 +1,91 @@
+import { randomUUID } from 'node:crypto';
+import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
+import type { Access, KeptPart } from '../../../reconciler/backup.ts';
+import { quoted, textIn } from '../client/cql.ts';
+import type { Login } from '../client/session.ts';
+import { cassandraError } from '../errors.ts';
+import { askAgent } from './agent-client.ts';
+import { schemaPart, tableIn } from './parts.ts';
+import { askPatiently } from './retry.ts';
+import { agreedIn, derivedIn, type Schema, statementsFor } from './schema.ts';
+
+/** An archive is not loaded while any member restarts. What was loaded in the hours before need not be loaded again for that. */
+const mostAttempts = 10;
+const pauseMs = 30_000;
+
+/** So long members may take to build indexes and views, in milliseconds. */
+const buildTimeoutMs = 48 * 3_600_000;
+
+/**
+ * Brings a backup into a ring of any size. Each member is given one archive after another, and its `sstableloader` sends each row to all
+ * that are to have it. What is loaded twice counts once, so this may be begun again at any time.
+ */
+export async function fill(hosts: string[], parts: KeptPart[], access: Access): Promise<void> {
+  const [first = ''] = hosts;
+  async function run(statements: string[]): Promise<void> {
+    for (const each of statements) await askPatiently(first, access, ({ query }) => query(each));
+    await askPatiently(first, access, agreedIn);
+  }
+  const { before, after } = statementsFor(await schemaIn(parts));
+  const ofEarlierAttempt = await askPatiently(first, access, derivedIn);
+  // `sstableloader` takes a password on its command line alone. So it comes as somebody who may do nothing but read the schema.
+  const user: Login = { name: 'quorate loader', password: randomUUID() };
+  const dropUser = `DROP ROLE IF EXISTS ${quoted(user.name)}`;
+  const makeUser = `CREATE ROLE IF NOT EXISTS ${quoted(user.name)} WITH LOGIN = true AND PASSWORD = ${textIn(user.password)}`;
+  await run([
+    ...ofEarlierAttempt.map(({ kind, name }) => `DROP ${kind} IF EXISTS ${name}`),
+    ...before,
+    dropUser,
+    makeUser,
+  ]);
+
+  const left = parts.filter(({ name }) => name !== schemaPart).values();
+  await Promise.all(
+    hosts.map(async (host) => {
+      for (const part of left) await load(part, host, user, access);
+    }),
+  );
+
+  await run([dropUser, ...after]);
+  for (const host of hosts) await untilBuilt(host, access);
+}
+
+async function schemaIn(parts: KeptPart[]): Promise<Schema> {
+  let schema: Schema | undefined;
+  await parts
+    .find(({ name }) => name === schemaPart)
+    ?.read(async (content) => {
+      schema = (await json(content)) as Schema;
+    });
+  if (schema) return schema;
+  throw new QuorateError('BACKUP_DAMAGED', `it has no ${schemaPart}, so it is no snapshot of Cassandra`);
+}
+
+async function load({ name, read }: KeptPart, host: string, user: Login, access: Access): Promise<void> {
+  const request = { do: 'load' as const, table: tableIn(name), user };
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await read(async (archive) => void (await askAgent(host, access, request, archive)));
+    } catch (error) {
+      if (attempt === mostAttempts || (error instanceof QuorateError && !error.retryable)) throw error;
+      console.error(`${name}, attempt ${attempt} of ${mostAttempts}: ${messageOf(error)}`);
+      await sleep(pauseMs, undefined, { signal: access.signal });
+    }
+  }
+}
+
+/** Until then a query of an index fails, and a view lacks rows. */
+async function untilBuilt(host: string, access: Access): Promise<void> {
+  for (
+    const endMs = performance.now() + buildTimeoutMs;
+    ;
+    await sleep(2000, undefined, { signal: access.signal })
+  ) {
+    const late = (await askPatiently(host, access, derivedIn)).find(({ isBuilt }) => !isBuilt);
+    if (!late) return;
+    if (performance.now() > endMs)
+      throw cassandraError('CASSANDRA_NOT_BUILT', `${host}: ${late.kind} ${late.name}`);
+  }
+}

@@ -1,0 +1,123 @@
+import { messageOf } from '../../../errors/catalogue.ts';
+import type { Connection, Connect as ConnectTo } from '../../../members/define-engine.ts';
+import type { AccessKeeper } from '../../../members/steps/users.ts';
+import { cassandraError, isCassandraError } from '../errors.ts';
+import type { MemberFact } from '../facts.ts';
+import { ports } from '../pod/start.ts';
+import { cleanupIn, repairPercent, streamsIn } from './progress.ts';
+import { inetOf, type Login, mapOf, openSession, type Session, textOf, timeOf, uuidOf } from './session.ts';
+import { accessKeeper, endFirstUser, firstUser, isGuarded, makeOwnUser, ownUser, usersIn } from './users.ts';
+
+export interface CassandraMember extends Connection<MemberFact>, AccessKeeper {
+  /** Lets nobody in any more by the password that Cassandra begins with. */
+  guard(): Promise<void>;
+}
+export type Connect = ConnectTo<CassandraMember>;
+
+export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) => {
+  const password = passwords?.members ?? '';
+  const openAs = (user: Login) => openSession(ip, ports.client, { signal, tls, user });
+  const open = () => openAs({ name: ownUser, password });
+  const isRefused = (error: unknown) => isCassandraError(error, 'CASSANDRA_LOGIN_REFUSED');
+  /** Of a member that has just begun, also as who is there by then. */
+  const openFirst = () =>
+    open().catch((error: unknown) => {
+      if (!isRefused(error)) throw error;
+      return openAs(firstUser).catch(() => {
+        throw error;
+      });
+    });
+  async function within<Value>(opened: Promise<Session>, run: (session: Session) => Promise<Value>) {
+    try {
+      const session = await opened;
+      return await run(session).finally(() => session.close());
+    } catch (error) {
+      signal.throwIfAborted();
+      if (isRefused(error)) throw error;
+      throw cassandraError('CASSANDRA_UNREACHABLE', `${ip}: ${messageOf(error)}`, {}, error);
+    }
+  }
+  return {
+    ...accessKeeper((run) => within(open(), run)),
+    look: () => within(openFirst(), factOf),
+    async guard() {
+      await within(openFirst(), (session) => makeOwnUser(session, password));
+      await within(open(), endFirstUser);
+    },
+  };
+};
+
+async function factOf(session: Session): Promise<MemberFact> {
+  const { query } = session;
+  const [[id, version] = []] = await query('SELECT host_id, release_version FROM system.local');
+  const peers = await query('SELECT host_id, peer, rack FROM system.peers_v2');
+  const known = peers
+    // Cassandra writes them piece by piece.
+    .filter(([peer]) => peer)
+    .map(([peer, address, rack]) => ({ id: uuidOf(peer), ip: inetOf(address), rack: textOf(rack) }))
+    .sort((a, b) => (a.id < b.id ? -1 : 1));
+  const keyspaces = await query('SELECT keyspace_name, replication FROM system_schema.keyspaces');
+  const copied = keyspaces.map(([name, replication]) => ({
+    keyspace: textOf(name),
+    copies: copiesOf(mapOf(replication)),
+  }));
+  const ofUsers = copied
+    .filter(({ keyspace }) => !ownKeyspace.test(keyspace))
+    .sort((a, b) => b.copies - a.copies || (a.keyspace < b.keyspace ? -1 : 1));
+  const access = copied.find(({ keyspace }) => keyspace === 'system_auth');
+  return {
+    id: uuidOf(id),
+    version: textOf(version),
+    peers: Object.fromEntries(known.map((each) => [each.id, each.ip])),
+    racks: Object.fromEntries(known.map((each) => [each.id, each.rack])),
+    ...(isGuarded(access?.copies ?? 0) && { users: await usersIn(session) }),
+    ...(await repairsIn(
+      session,
+      copied.flatMap(({ keyspace, copies }) => (copies > 1 ? keyspace : [])),
+    )),
+    ...(ofUsers[0] && {
+      mostCopied: ofUsers[0],
+      fewestCopies: Math.min(...ofUsers.map(({ copies }) => copies)),
+    }),
+    ...(await streamsIn(session)),
+    ...(await cleanupIn(session)),
+  };
+}
+
+/** What Cassandra keeps for itself. Keyspaces of users may begin so, too. */
+export const ownKeyspace =
+  /^system(_(schema|auth|distributed|traces|views|virtual_schema|cluster_metadata))?$/;
+
+/** What it has is of use for some days alone, so `nodetool repair` leaves it out. */
+const leftOut = 'system_distributed';
+
+async function repairsIn(
+  session: Session,
+  copied: string[],
+): Promise<Pick<MemberFact, 'repaired' | 'repairing'>> {
+  const { query } = session;
+  // Of one without tables it says that it has failed.
+  const withTables = (await query('SELECT DISTINCT keyspace_name FROM system_schema.tables')).map(([name]) =>
+    textOf(name),
+  );
+  const keyspaces = copied.filter((name) => name !== leftOut && withTables.includes(name)).sort();
+  const repairs = await query(
+    'SELECT keyspace_name, id, completed, failure_cause, options_primary_range FROM system_views.repairs',
+  );
+  const began = repairs
+    .filter(([, , isOver, failure, isWhole]) => isOver?.[0] === 1 && !failure && isWhole?.[0] === 1)
+    .map(([keyspace, id]) => [textOf(keyspace), timeOf(id)] as const);
+  const repaired = Object.fromEntries(
+    keyspaces.map((keyspace) => {
+      const times = began.flatMap(([name, ms]) => (name === keyspace ? ms : []));
+      return [keyspace, Math.max(0, ...times)];
+    }),
+  );
+  const [name, id] = repairs.find(([its, , isOver]) => !isOver?.[0] && !ownKeyspace.test(textOf(its))) ?? [];
+  if (!id) return { repaired };
+  return { repaired, repairing: { keyspace: textOf(name), percent: await repairPercent(session, id) } };
+}
+
+/** For one data center: `{class: …, replication_factor: 3}`, or `{class: …, dc1: 3}`. Of `3/1` the first are whole copies. */
+export const copiesOf = ({ class: _class, ...counts }: Record<string, string>): number =>
+  Math.max(0, ...Object.values(counts).map((count) => Number.parseInt(count, 10) || 0));

@@ -1,0 +1,56 @@
+import type { MemberFact, Stream } from '../facts.ts';
+import { markOf, markSetting } from '../pod/cleanup-mark.ts';
+import { type Session, textOf, timeOf, uuidOf, type Value } from './session.ts';
+
+/** How far a member is with what takes hours, read from its virtual tables. */
+
+/** What Cassandra calls it when a member joins or takes a place, leaves, or is given up. */
+const ringChanges = ['Bootstrap', 'Unbootstrap', 'Restore replica count'];
+
+const numberOf = (value: Value | undefined): number => Number(value?.readBigInt64BE() ?? 0);
+
+/** The last one stays when it is over: other members may still send their parts of it. */
+export async function streamsIn({ query }: Session): Promise<Pick<MemberFact, 'streams'>> {
+  const rows = await query(
+    'SELECT id, operation, status, bytes_sent, bytes_to_send FROM system_views.streaming',
+  );
+  const streams = rows
+    .filter(([, operation]) => ringChanges.includes(textOf(operation)))
+    .sort(([a], [b]) => timeOf(b) - timeOf(a))
+    .map(
+      ([id, , status, sent, all]): Stream => ({
+        ...{ id: uuidOf(id), sentBytes: numberOf(sent), bytes: numberOf(all) },
+        isOver: ['success', 'failure'].includes(textOf(status)),
+      }),
+    )
+    .filter(({ isOver }, index) => !isOver || index === 0);
+  return streams.length > 0 ? { streams } : {};
+}
+
+export async function cleanupIn({ query }: Session): Promise<Pick<MemberFact, 'cleaning' | 'cleanedAfter'>> {
+  const [[mark] = []] = await query('SELECT value FROM system_views.settings WHERE name = ?', [markSetting]);
+  const cleanedAfter = Number.parseInt(textOf(mark), 10) - markOf(0);
+  const tasks = await query(
+    'SELECT kind, keyspace_name, table_name, progress, total FROM system_views.sstable_tasks',
+  );
+  const [, keyspace, table, done, all] = tasks.find(([kind]) => textOf(kind) === 'cleanup') ?? [];
+  // In tens, because each file begins at 0 again, and each change is a write of the status.
+  const percent = 10 * Math.floor((10 * numberOf(done)) / Math.max(1, numberOf(all)));
+  return {
+    ...(cleanedAfter > 0 && { cleanedAfter }),
+    ...(table && { cleaning: { table: `${textOf(keyspace)}.${textOf(table)}`, percent } }),
+  };
+}
+
+/** A repair has a job for each table and group of ranges. One half of a job is to read the data, the other to send what differs. */
+export async function repairPercent({ query }: Session, repair: Buffer): Promise<number> {
+  const rowsOf = async (table: string, column: string) => {
+    const rows = await query(`SELECT repair_id, ${column} FROM system_views.${table}`);
+    return rows.flatMap(([id, value]) => (id?.equals(repair) ? [value] : []));
+  };
+  const jobs = await rowsOf('repair_jobs', 'completed');
+  const read = await rowsOf('repair_validations', 'progress_percentage');
+  const donePercent = 100 * jobs.filter((isOver) => isOver?.[0] === 1).length;
+  const readPercent = read.reduce((sum, percent) => sum + (percent?.readFloatBE() ?? 0), 0);
+  return Math.min(99, Math.floor((donePercent + readPercent) / Math.max(1, 2 * jobs.length)));
+}

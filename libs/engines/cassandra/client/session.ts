@@ -1,0 +1,167 @@
+import type { Socket } from 'node:net';
+import type { TrustedName } from '../../../members/auth/credentials.ts';
+import { openSocket } from '../../../members/client/socket.ts';
+import { cassandraError } from '../errors.ts';
+
+/**
+ * As much of Cassandra's own protocol as it takes to ask one member (native_protocol_v4.spec). The driver for Node wants to know all
+ * members and goes on looking for them where this one does not answer, also when nobody waits for that any more.
+ */
+export interface Session {
+  /** The rows of the answer, each as its values in order. Ask one thing at a time. */
+  query(statement: string, values?: string[]): Promise<Value[][]>;
+  close(): void;
+}
+
+/** As Cassandra sends it; `null` where there is none. */
+export type Value = Buffer | null;
+
+export interface SessionOptions {
+  /** It ends the connection, whatever that waits for. */
+  signal: AbortSignal;
+  tls?: TrustedName | undefined;
+  /** As whom it comes. */
+  user?: Login | undefined;
+  /** How many of those that have copies must agree: if absent, one. */
+  consistency?: keyof typeof levels;
+}
+
+const levels = { one: 1, quorum: 4 };
+
+export interface Login {
+  name: string;
+  password: string;
+}
+
+const version = 4;
+const codes = { error: 0, startup: 1, authenticate: 3, query: 7, login: 15 };
+/** Of errors. */
+const [badCredentials, invalid] = [0x100, 0x2200];
+const flags = { hasValues: 1, needsNoColumns: 2, hasWarnings: 8 };
+const rowsFollow = 2;
+
+const short = (value: number): Buffer => Buffer.from([value >> 8, value & 255]);
+export const int = (value: number): Buffer => {
+  const bytes = Buffer.alloc(4);
+  bytes.writeInt32BE(value);
+  return bytes;
+};
+const shortText = (value: string): Buffer =>
+  Buffer.concat([short(Buffer.byteLength(value)), Buffer.from(value)]);
+const longText = (value: string): Buffer =>
+  Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
+
+export async function openSession(host: string, port: number, options: SessionOptions): Promise<Session> {
+  const socket = openSocket(host, port, options.signal, options.tls);
+  const replies = repliesOf(socket);
+  async function ask(code: number, ...parts: Buffer[]): Promise<Buffer> {
+    const body = Buffer.concat(parts);
+    socket.write(Buffer.concat([Buffer.from([version, 0, 0, 0, code]), int(body.length), body]));
+    const { value: reply, done } = await replies.next();
+    if (done) throw new Error('it has closed the connection');
+    if (reply.code === codes.error) {
+      const words = reply.body.subarray(6, 6 + reply.body.readUInt16BE(4)).toString();
+      const error = reply.body.readInt32BE(0);
+      // It says the same where it could not ask the others in time whether the password is right.
+      if (error === badCredentials && !words.startsWith('Unable to perform'))
+        throw cassandraError('CASSANDRA_LOGIN_REFUSED', `${host}: ${words}`);
+      if (error === invalid) throw cassandraError('CASSANDRA_INVALID', `${host}: ${words}`);
+      throw new Error(words);
+    }
+    if (reply.code !== codes.authenticate) return reply.body;
+    const { name = '', password = '' } = options.user ?? {};
+    return ask(codes.login, longText(`\0${name}\0${password}`));
+  }
+  const consistency = short(levels[options.consistency ?? 'one']);
+  try {
+    await ask(codes.startup, short(1), shortText('CQL_VERSION'), shortText('3.0.0'));
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
+  return {
+    async query(statement, values = []) {
+      const asked = Buffer.from([flags.needsNoColumns | (values.length > 0 ? flags.hasValues : 0)]);
+      const given = values.length > 0 ? [short(values.length), ...values.map(longText)] : [];
+      return rowsIn(await ask(codes.query, longText(statement), consistency, asked, ...given));
+    },
+    close: () => void socket.destroy(),
+  };
+}
+
+/** It has its kind, flags, the number of its columns, that of its rows, and these. */
+function rowsIn(body: Buffer): Value[][] {
+  if (body.readInt32BE(0) !== rowsFollow) return [];
+  const [columns, rows] = [body.readInt32BE(8), body.readInt32BE(12)];
+  const values = valuesIn(body.subarray(16), rows * columns);
+  return Array.from({ length: rows }, (_, row) => values.slice(row * columns, (row + 1) * columns));
+}
+
+/** So many values, each with its length before it. */
+export function valuesIn(bytes: Buffer, count: number): Value[] {
+  let at = 0;
+  return Array.from({ length: count }, () => {
+    const length = bytes.readInt32BE(at);
+    const start = at + 4;
+    at = start + Math.max(0, length);
+    return length < 0 ? null : bytes.subarray(start, at);
+  });
+}
+
+export const textOf = (value: Value | undefined): string => value?.toString() ?? '';
+
+export const uuidOf = (value: Value | undefined): string =>
+  (value?.toString('hex') ?? '').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+
+/** Of a version 1 UUID, in milliseconds since 1970: it counts 100 ns since the Gregorian calendar began. */
+export function timeOf(value: Value | undefined): number {
+  if (!value) return 0;
+  const high = BigInt(value.readUInt16BE(6) & 0xfff);
+  const count = (high << 48n) | (BigInt(value.readUInt16BE(4)) << 32n) | BigInt(value.readUInt32BE(0));
+  return Number(count / 10_000n) - 12_219_292_800_000;
+}
+
+export const inetOf = (value: Value | undefined): string =>
+  value?.length === 16
+    ? Array.from({ length: 8 }, (_, index) => value.readUInt16BE(index * 2).toString(16)).join(':')
+    : [...(value ?? [])].join('.');
+
+export const textsOf = (list: Value | undefined): string[] =>
+  list ? valuesIn(list.subarray(4), list.readInt32BE()).map(textOf) : [];
+
+/** Of texts by texts. */
+export function mapOf(value: Value | undefined): Record<string, string> {
+  if (!value) return {};
+  const texts = valuesIn(value.subarray(4), value.readInt32BE(0) * 2).map(textOf);
+  return Object.fromEntries(
+    texts.flatMap((key, index) => (index % 2 ? [] : [[key, texts[index + 1] ?? '']])),
+  );
+}
+
+interface Reply {
+  code: number;
+  body: Buffer;
+}
+
+const headerLength = 9;
+
+async function* repliesOf(socket: Socket): AsyncGenerator<Reply, undefined> {
+  let left = Buffer.alloc(0);
+  for await (const block of socket) {
+    left = Buffer.concat([left, block as Buffer]);
+    while (left.length >= headerLength && left.length >= headerLength + left.readInt32BE(5)) {
+      const [, flag = 0, , , code = 0] = left;
+      const end = headerLength + left.readInt32BE(5);
+      const body = left.subarray(headerLength, end);
+      yield { code, body: flag & flags.hasWarnings ? afterWarnings(body) : body };
+      left = left.subarray(end);
+    }
+  }
+  return undefined;
+}
+
+function afterWarnings(body: Buffer): Buffer {
+  let at = 2;
+  for (let left = body.readUInt16BE(0); left > 0; left--) at += 2 + body.readUInt16BE(at);
+  return body.subarray(at);
+}

@@ -1,0 +1,161 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { PodFact } from '../../../members/facts/facts.ts';
+import { isDown } from '../../../members/facts/facts.ts';
+import { waiting } from '../../../members/situations/ordered-set.ts';
+import { balanceOf } from '../../../members/spec/groups.ts';
+import type { Notes } from '../../../members/state.ts';
+import {
+  createMember,
+  deleteClaim,
+  deletePod,
+  recordNotes,
+  recordNumber,
+} from '../../../members/steps/plan.ts';
+import { claimOfPod, highestNumber, type Situation } from '../../../members/world.ts';
+import type { Step } from '../../../reconciler/contract.ts';
+import type { Start } from '../rules.ts';
+import type { Left } from '../steps/index.ts';
+import { hasData, isRackOverfull, numberIn, numbersIn, sentSoFar, type World } from '../topology.ts';
+import { cleanupDue } from './cleanups.ts';
+import { command } from './command.ts';
+import { repairing } from './repairs.ts';
+
+/** Who has a place in the ring. One joins or leaves at a time. */
+
+/** `--force`: also below the number of copies that Cassandra's own keyspaces have. Those of users are looked at here. */
+const decommission = 'decommission --force';
+
+/** A member that is lost cannot say which place was its own. */
+export const ringNoted: Situation<World> = {
+  reason: 'RingNoted',
+  decide(world) {
+    const { ring, notes } = world;
+    if (!notes || ring.members.length === 0) return undefined;
+    const { leaving: leaver, ...rest } = notes;
+    const isKnown = (id: string) => ring.members.some(({ said }) => said.id === id || id in said.peers);
+    const kept = Object.entries(notes.places ?? {}).filter(
+      ([name, { id }]) => isKnown(id) || hasData(world, name),
+    );
+    const places = {
+      ...Object.fromEntries(kept),
+      ...Object.fromEntries(ring.members.map(({ name, said }) => [name, { id: said.id }])),
+    };
+    const isLeaving = leaver !== undefined && hasData(world, leaver);
+    const now: Notes = { ...rest, places, ...cleanupDue(world), ...(isLeaving && { leaving: leaver }) };
+    if (isDeepStrictEqual(now, notes)) return undefined;
+    const why = `${Object.keys(places).sort().join(', ')}: have a place in the ring`;
+    return { message: why, steps: [recordNotes(world, now, why)], requeueAfterMs: 100 };
+  },
+};
+
+/** Not while members run different versions: they may not understand each other well enough to move data. */
+export const growing: Situation<World> = {
+  reason: 'Growing',
+  decide(world) {
+    const { template, pods, wantedVersion } = world;
+    const numbers = numbersIn(world);
+    const { lacking } = balanceOf(world);
+    if (lacking.length === 0 || pods.some(({ version }) => version !== wantedVersion)) return undefined;
+    const next = highestNumber(world) + 1;
+    const [rack] = lacking;
+    const why = `${numbers.length} members, ${template.members} wanted${rack ? `; rack ${rack} lacks one` : ''}`;
+    return {
+      message: why,
+      steps: [
+        ...recordNumber(world, next),
+        ...createMember(world, next, { peers: numbers, replaces: '' } satisfies Start, why),
+      ],
+      requeueAfterMs: 500,
+    };
+  },
+};
+
+/** It answers nobody until it has its data. So those that send it tell how far it is. */
+export const joining: Situation<World> = {
+  reason: 'Joining',
+  decide(world) {
+    const [name, ...others] = waiting.decide(world)?.about ?? [];
+    if (name === undefined || others.length > 0) return undefined;
+    const pod = world.pods.find((each) => each.name === name);
+    if (!pod || isDown(pod)) return undefined;
+    const place = world.notes?.places?.[name];
+    if (place && place.replaces === undefined) return undefined;
+    const what = place ? 'gets the data of the member whose place it takes' : 'gets its part of the data';
+    return { message: `${name}: ${what}${sentSoFar(world.ring)}`, about: [name], requeueAfterMs: 5000 };
+  },
+};
+
+/** The last one that is too many in its rack. That is noted before it is told so: nobody can stop it then. */
+export const leaving: Situation<World> = {
+  reason: 'Leaving',
+  decide(world) {
+    const { ring, template, notes } = world;
+    const { surplus } = balanceOf(world);
+    const last = ring.members.find(({ name }) => numberIn(world, name) === surplus.at(-1));
+    const left = ring.members.length - 1;
+    if (!notes || !last || left < template.members) return undefined;
+    const why = `${last.name}: ${left + 1} members, ${template.members} wanted, so the others get its part of the data`;
+    const [most] = ring.members
+      .flatMap(({ said }) => said.mostCopied ?? [])
+      .sort((a, b) => b.copies - a.copies);
+    if (!most || most.copies <= left) {
+      const steps = [recordNotes(world, { ...notes, leaving: last.name }, why)];
+      return { message: why, steps, requeueAfterMs: 100 };
+    }
+    const evidence = `keyspace ${most.keyspace} has ${most.copies} copies of all data, and ${left} members would be left for them`;
+    return {
+      message: `${last.name}: ${evidence}`,
+      blocked: {
+        rule: 'no member leaves whose copies of data nobody can take',
+        evidence,
+        action: `set spec.members to ${most.copies} or more; or lower the replication factor with ALTER KEYSPACE`,
+      },
+      // It may stay so for long.
+      steps: repairing.decide(world)?.steps ?? [],
+      requeueAfterMs: 10_000,
+    };
+  },
+};
+
+/** In the end it does not answer any more. When the others know no place of it, it goes with its volume. */
+export const left: Situation<World> = {
+  reason: 'Left',
+  decide(world) {
+    const { ring, notes, pods } = world;
+    const pod = pods.find(({ name }) => name === notes?.leaving);
+    const id = pod && notes?.places?.[pod.name]?.id;
+    if (!pod || id === undefined) return undefined;
+    const others = ring.members.filter(({ name }) => name !== pod.name);
+    const answers = ring.members.length > others.length;
+    const evidence = { id, others: others.map(({ ip }) => ip) };
+    const isHeldUp = ring.lost.length > 0;
+    const isWanted = !isRackOverfull(world, pod.name);
+    if (notes && answers && (isHeldUp || isWanted) && others.every(({ said }) => id in said.peers)) {
+      const because = isHeldUp ? 'another member has lost its data first' : 'it is wanted again';
+      const why = `${pod.name}: stays, because ${because}`;
+      // Only another start ends what it was told.
+      const args: Left = { left: { ...evidence, stays: true } };
+      const { leaving: _, ...rest } = notes;
+      return {
+        message: why,
+        steps: [
+          { ...deletePod(pod, why, args), disruptive: true },
+          recordNotes(world, rest, `${why}: noted`),
+        ],
+        requeueAfterMs: 500,
+      };
+    }
+    if (answers || others.length === 0 || others.some(({ said }) => id in said.peers))
+      return command(pod, decommission, `${pod.name}: the others get its part of the data${sentSoFar(ring)}`);
+    const why = `${pod.name}: the others have its part of the data`;
+    return { message: why, steps: dismiss(world, pod, why, { left: evidence }), requeueAfterMs: 500 };
+  },
+};
+
+function dismiss(world: World, pod: PodFact, why: string, evidence: Left): Step[] {
+  const claim = claimOfPod(world, pod);
+  return [
+    ...(pod.deleting ? [] : [{ ...deletePod(pod, why, evidence), disruptive: true as const }]),
+    ...(claim && !claim.deleting ? [deleteClaim(claim, why, evidence)] : []),
+  ];
+}

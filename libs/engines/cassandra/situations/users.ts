@@ -1,0 +1,48 @@
+import { accessChanged } from '../../../members/situations/users.ts';
+import type { Situation } from '../../../members/world.ts';
+import type { Step } from '../../../reconciler/contract.ts';
+import { app } from '../resource.ts';
+import type { Place, SetPassword } from '../steps/index.ts';
+import type { Member, World } from '../topology.ts';
+
+/** Who may come to the members. */
+
+const versionIn = ({ facts: { password } }: World) => (password?.ok ? password.value?.version : undefined);
+
+function setPassword({ name, ip }: Member, version: string): Step {
+  const args: SetPassword = { ip, version };
+  const why = `applications come as "${app}", with the password of now`;
+  return { step: 'setPassword', subject: name, why, args };
+}
+
+/** No client is led to the first member before, and nobody joins it. */
+export const guarding: Situation<World> = {
+  reason: 'Guarding',
+  decide(world) {
+    const open = world.ring.members.find(({ said }) => said.users === undefined);
+    const version = versionIn(world);
+    if (!open || version === undefined) return undefined;
+    const why = `${open.name}: lets nobody in any more by the password that Cassandra begins with`;
+    const args: Place = { ip: open.ip };
+    const guard: Step = { step: 'guard', subject: open.name, why, args };
+    return { message: why, steps: [guard, setPassword(open, version)], requeueAfterMs: 200 };
+  },
+};
+
+export const passwordSet: Situation<World> = {
+  reason: 'PasswordSet',
+  decide(world) {
+    const version = versionIn(world);
+    const late = world.ring.members.find(({ said }) => said.users?.[app] !== version);
+    if (!late || version === undefined) return undefined;
+    const step = setPassword(late, version);
+    return { message: step.why, steps: [step], requeueAfterMs: 200 };
+  },
+};
+
+export const usersChanged = accessChanged<World>(({ ring: { members } }) => {
+  const [first] = members;
+  if (!first) return undefined;
+  const { [app]: _, ...users } = first.said.users ?? {};
+  return { name: first.name, access: { users, databases: {} }, place: { ip: first.ip } satisfies Place };
+});

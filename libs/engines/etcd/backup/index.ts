@@ -1,0 +1,91 @@
+import { existsSync } from 'node:fs';
+import { rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { messageOf } from '../../../errors/catalogue.ts';
+import type { Copy, Copying } from '../../../reconciler/backup.ts';
+import { type ClientTls, connectEtcd } from '../client/client.ts';
+import { etcdError } from '../client/errors.ts';
+import { checkSnapshot, snapshotOf } from '../client/snapshot.ts';
+import { clientPort, dataIn, restoredIn, snapshotName } from '../names.ts';
+import { bumpsRevision, bumpsSince } from '../version-rules.ts';
+
+/** How long a member may take to say how it is, in milliseconds. */
+const answerTimeoutMs = 5000;
+
+/** Members that Quorate did not start may have another. */
+const port = /:\d+$/;
+const endpointAt = (host: string): string => (port.test(host) ? host : `${host}:${clientPort}`);
+
+/** etcd's own snapshots: one file, from a follower that has all that was confirmed. */
+export const copying: Copying = {
+  smallest: { size: 1 },
+  isUnpacked: true,
+  warning: ({ version = bumpsSince }: { version?: string }) =>
+    bumpsRevision(version)
+      ? undefined
+      : `etcd ${version} goes back to the revision of the backup, and watches that resume miss events: restart all clients, or use ${bumpsSince} or later`,
+  async copy(hosts, { tls, signal }) {
+    const tlsTo = (host: string) => tls && { ...tls, name: host.replace(port, '') };
+    const asked = await Promise.allSettled(hosts.map((host) => candidateAt(host, tlsTo(host), signal)));
+    const answers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+    const [best] = answers.sort((a, b) => Number(a.leads) - Number(b.leads));
+    if (!best) {
+      const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
+      throw etcdError('ETCD_UNREACHABLE', why.join('; '));
+    }
+    return copyAt(best, tlsTo(best.host), signal, true);
+  },
+  async copyOf(host, { tls, signal }) {
+    const own = tls && { ...tls, name: host.replace(port, '') };
+    return copyAt(await candidateAt(host, own, signal, false), own, signal, false);
+  },
+  // etcd makes no data where there is some.
+  beginAgain: (folder) => rm(restoredIn(folder), { recursive: true, force: true }),
+  async settle(folder) {
+    const [data, restored] = [dataIn(folder), restoredIn(folder)];
+    if (existsSync(data)) await rm(restored, { recursive: true, force: true });
+    else await rename(restored, data);
+    await rm(join(folder, 'backup'), { recursive: true, force: true });
+  },
+  file: { name: snapshotName, check: checkSnapshot },
+};
+
+type Candidate = Awaited<ReturnType<typeof candidateAt>>;
+
+function copyAt(
+  { host, version, revision, dbSizeBytes: expectedBytes }: Candidate,
+  tls: ClientTls | undefined,
+  signal: AbortSignal,
+  needsQuorum: boolean,
+): Copy {
+  let counted: Promise<number> | undefined;
+  const counting = (keys: Promise<number>) => {
+    counted = keys;
+    // Whoever asks for it hears of a failure.
+    keys.catch(() => undefined);
+  };
+  const open = () => snapshotOf(endpointAt(host), { tls, signal, needsQuorum, counting });
+  return {
+    ...{ version, revision },
+    from: host.split('.')[0] ?? host,
+    parts: [{ name: snapshotName, expectedBytes, open }],
+    counts: async () => ({ keys: (await counted) ?? 0 }),
+  };
+}
+
+/** A member that reaches a quorum has by then applied all that was confirmed before. Rejects where it does not, and needs to. */
+async function candidateAt(
+  host: string,
+  tls: ClientTls | undefined,
+  signal: AbortSignal,
+  needsQuorum = true,
+) {
+  const client = connectEtcd(endpointAt(host), { timeoutMs: answerTimeoutMs, signal, tls });
+  try {
+    if (needsQuorum) await client.readLinearizable();
+    const { version, revision, memberId, leaderId, dbSizeBytes } = await client.status();
+    return { host, version, revision, dbSizeBytes, leads: memberId === leaderId };
+  } finally {
+    client.close();
+  }
+}

@@ -1,0 +1,51 @@
+import { answer } from '../../../members/facts/observe.ts';
+import { behindBy } from '../../../reconciler/lag.ts';
+import { isFragmented } from '../database.ts';
+import type { MemberFact } from '../facts.ts';
+import type { Connect } from './client.ts';
+import { isEtcdError } from './errors.ts';
+
+/** How long one member may take to answer, in milliseconds; a frozen one costs a pass this much. */
+const answerTimeoutMs = 1500;
+
+/** What the member at `host:port` says, as a fact. Rejects only where `signal` was aborted before. */
+export const askMember =
+  (connect: Connect) =>
+  async (endpoint: string, signal: AbortSignal): Promise<MemberFact> => {
+    const client = connect(endpoint, { timeoutMs: answerTimeoutMs, signal });
+    try {
+      const status = await answer(async () => {
+        const said = await client.status();
+        const { memberId, clusterId, leaderId, version, isLearner, alarms } = said;
+        const database = { sizeBytes: said.dbSizeBytes, inUseBytes: said.dbSizeInUseBytes };
+        const applied = Number(said.raftAppliedIndex);
+        const behind = applied > 0 && behindBy(Number(said.raftIndex) - applied, 'entries');
+        return {
+          ...{ memberId, clusterId, leaderId, version, isLearner, alarms },
+          ...(leaderId === '0' && { changes: said.raftIndex }),
+          ...(behind && { behind }),
+          ...(isFragmented(database) && { isFragmented: true as const }),
+          ...(alarms.some(({ kind }) => kind === 'NOSPACE') && { database }),
+        };
+      });
+      if (!status.ok) return { status, quorum: status, members: status };
+      const refused: { asksForUser?: true } = {};
+      const quorum = await answer(async () => {
+        try {
+          await client.readLinearizable();
+        } catch (error) {
+          // It asks who reads when a quorum has agreed on what there is to read.
+          if (!isEtcdError(error, 'ETCD_ASKS_FOR_USER')) throw error;
+          refused.asksForUser = true;
+        }
+        return true as const;
+      });
+      // After the read, so that the list is at least as new as what a quorum had agreed on by then.
+      const members = await answer(async () =>
+        (await client.members()).sort((a, b) => (a.id < b.id ? -1 : 1)),
+      );
+      return { status, quorum, members, ...refused };
+    } finally {
+      client.close();
+    }
+  };

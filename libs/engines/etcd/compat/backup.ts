@@ -1,0 +1,165 @@
+import { z } from 'zod';
+import { plan as planBackup } from '../../../controllers/backup/plan.ts';
+import type { BackupFacts } from '../../../members/backup/facts.ts';
+import type { TakeJob } from '../../../members/backup/job.ts';
+import type { BackupNotes } from '../../../members/backup/state.ts';
+import type { Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
+import { observedStatus } from '../../../reconciler/status.ts';
+import { coreosApi } from '../resource.ts';
+import { checkPlace, placeOf, storageType, stores } from './destination.ts';
+
+/**
+ * EtcdBackup, as users of the archived coreos etcd-operator know it. It is made as a `Backup` is, of members that are known by
+ * their addresses alone. What is kept is etcd's own file, under the name that this operator gives it.
+ */
+
+const seconds = (description: string) => z.number().int().min(0).default(0).describe(description);
+
+const backupSpec = stores
+  .extend({
+    etcdEndpoints: z
+      .array(z.string().min(1))
+      .min(1)
+      .describe('The addresses of members of one cluster, e.g. "http://example-client:2379".'),
+    storageType,
+    clientTLSSecret: z
+      .string()
+      .optional()
+      .describe('With what to come to members: etcd-client.crt, etcd-client.key and etcd-client-ca.crt.'),
+    backupPolicy: z
+      .object({
+        timeoutInSecond: seconds('How long an attempt may take; 0: as long as it needs.'),
+        backupIntervalInSecond: seconds('A backup is made each time that this has passed; 0: once, and now.'),
+        maxBackups: seconds('So many of those made again and again stay; 0: all.'),
+      })
+      .optional()
+      .describe('When backups are made, and how many stay.'),
+  })
+  .superRefine((spec, context) => checkPlace(spec.storageType, spec, context));
+
+export type EtcdBackupSpec = z.infer<typeof backupSpec>;
+
+/** What that operator says in the status. */
+const saidFields = z.object({
+  succeeded: z.boolean().optional().describe('Whether the last backup was made.'),
+  Reason: z.string().optional().describe('Why it was not.'),
+  etcdVersion: z.string().optional().describe('The version of etcd that the last one was made with.'),
+  etcdRevision: z.number().int().optional().describe('The revision that it has at least.'),
+  lastSuccessDate: z.string().optional().describe('When it was complete.'),
+});
+
+type Said = z.infer<typeof saidFields>;
+
+export const etcdBackupResource = {
+  ...coreosApi,
+  ...{ kind: 'EtcdBackup', plural: 'etcdbackups', singular: 'etcdbackup', shortNames: [] },
+  description: 'Backups of a cluster of etcd, wherever that runs: one, or one after another.',
+  spec: backupSpec,
+  status: observedStatus('Complete (it was kept, and read back) or Failed.').extend(saidFields.shape),
+  printerColumns: [
+    {
+      ...{ name: 'Succeeded', type: 'boolean', jsonPath: '.status.succeeded' },
+      description: 'Whether the last backup was made.',
+    },
+    {
+      ...{ name: 'Last', type: 'date', jsonPath: '.status.lastSuccessDate' },
+      description: 'When the last one was complete.',
+    },
+  ],
+} satisfies ResourceDefinition;
+
+export interface EtcdBackupFacts extends BackupFacts {
+  createdAtMs: number;
+  /** It was made by the archived operator, or has failed there. */
+  isOver: boolean;
+  /** It is deleted, and waits for these. */
+  finalizers: string[] | null;
+}
+
+/** That operator puts it on periodic ones. Nobody else takes it off, and until then they cannot be deleted. */
+const oldFinalizer = 'backup-operator-periodic';
+
+/** What the step `letGo` is given. */
+export interface LetGo {
+  uid: string;
+  resourceVersion: string;
+  /** Those that stay. */
+  finalizers: string[];
+}
+
+const asking = { engine: 'etcdbackup', resource: etcdBackupResource };
+
+/** What a `Backup` of the same would say. */
+function asked(spec: EtcdBackupSpec, { namespace }: BackupFacts) {
+  const { etcdEndpoints, storageType, clientTLSSecret: secret, backupPolicy: policy } = spec;
+  const { to, name: folder } = placeOf(storageType, spec);
+  const cluster = { kind: 'etcd', name: etcdEndpoints.join(', ') };
+  const isDated = Boolean(policy?.backupIntervalInSecond);
+  const job: Partial<TakeJob> = {
+    ...{ folder, fileOf: 'etcd' },
+    ...(isDated && { isDated }),
+    ...(isDated && policy?.maxBackups && { keep: policy.maxBackups }),
+    ...(policy?.timeoutInSecond && { timeoutSeconds: policy.timeoutInSecond }),
+  };
+  const files = { certificate: 'etcd-client.crt', key: 'etcd-client.key', authority: 'etcd-client-ca.crt' };
+  const found = {
+    ...{ ...cluster, engine: 'etcd', uid: '', namespace, place: null },
+    hosts: etcdEndpoints.map((endpoint) => endpoint.replace(/^\w+:\/\//, '').replace(/\/.*$/, '')),
+    ...(secret && { tls: { secret, ...files } }),
+  };
+  return { spec: { cluster, to }, found, job };
+}
+
+function plan(spec: EtcdBackupSpec | undefined, facts: EtcdBackupFacts, nowMs: number): Plan {
+  const { resource, createdAtMs, isOver, finalizers } = facts;
+  if (!spec || !resource) return planBackup(undefined, facts, nowMs);
+  if (finalizers) {
+    const { uid, resourceVersion } = resource;
+    const args: LetGo = {
+      uid,
+      resourceVersion,
+      finalizers: finalizers.filter((each) => each !== oldFinalizer),
+    };
+    const why = `it is deleted: the finalizer ${oldFinalizer} of an operator that is gone is taken off`;
+    const steps = finalizers.includes(oldFinalizer) ? [{ step: 'letGo', why, args }] : [];
+    return { reason: 'Deleted', message: 'the resource is being deleted', steps, status: undefined };
+  }
+  const { notes } = resource;
+  const everyMs = 1000 * (spec.backupPolicy?.backupIntervalInSecond ?? 0);
+  if (!notes && !everyMs && isOver) {
+    const message = 'another operator has dealt with it already: what that has kept is not replaced';
+    return { reason: 'MadeBefore', message, steps: [], status: undefined };
+  }
+  const said = saidOf(notes);
+  const isResting = everyMs > 0 && (!notes || notes.ended !== undefined);
+  const leftMs = (notes?.ended ? Date.parse(notes.ended.at) : createdAtMs) + everyMs - nowMs;
+  if (isResting && !notes && leftMs > 0) {
+    const message = 'the first backup is made when one interval has passed';
+    return { reason: 'NotDue', message, steps: [], status: { conditions: [] }, requeueAfterMs: leftMs };
+  }
+  const { spec: backup, found, job } = asked(spec, facts);
+  const planned = planBackup(
+    backup,
+    { ...facts, kinds: [found.kind], cluster: { ok: true, value: found } },
+    nowMs,
+    { ...asking, isDue: isResting && leftMs <= 0, job, notes: { said } },
+  );
+  return {
+    ...(isResting && { requeueAfterMs: Math.max(1000, leftMs) }),
+    ...planned,
+    status: { ...said, conditions: planned.status?.conditions ?? [] },
+  };
+}
+
+/** What is known of the last one that has ended, and of the last that was complete. */
+function saidOf(notes: BackupNotes | null): Said {
+  const { ended, said = {} } = notes ?? {};
+  if (!ended) return said;
+  const { at, complete, failed } = ended;
+  if (!complete) return { ...said, succeeded: false, Reason: failed?.message ?? '' };
+  const { version, revision } = complete;
+  return { succeeded: true, etcdVersion: version, etcdRevision: Number(revision), lastSuccessDate: at };
+}
+
+/** Raise the version with every change of what is decided for the same facts. */
+export const planner = { name: asking.engine, version: 1, resource: etcdBackupResource, plan };

@@ -1,0 +1,85 @@
+import { backupEngine } from '../../../controllers/backup/engine.ts';
+import { stepsOn } from '../../../controllers/backup/steps.ts';
+import { restoreEngine } from '../../../controllers/restore/engine.ts';
+import { resourceTypeOf } from '../../../kube/definition.ts';
+import type { KubeObject } from '../../../kube/object.ts';
+import { timeOf } from '../../../members/facts/objects.ts';
+import { notesAnnotation } from '../../../members/state.ts';
+import { recordNotes } from '../../../members/steps/state.ts';
+import type { ActContext, Engine } from '../../../reconciler/contract.ts';
+import { patchAsRead } from '../../../reconciler/patch.ts';
+import {
+  planner as backup,
+  type EtcdBackupFacts,
+  type EtcdBackupSpec,
+  etcdBackupResource,
+  type LetGo,
+} from './backup.ts';
+import {
+  type EtcdRestoreFacts,
+  type EtcdRestoreSpec,
+  etcdRestoreResource,
+  planner as restore,
+  restoreOf,
+} from './restore.ts';
+
+/** The kinds of the archived coreos etcd-operator: a Backup and a Restore under other names, and with other fields. */
+export const etcdRequests = (databases: readonly Engine[]): Engine[] => [
+  etcdBackup(backupEngine([])),
+  etcdRestore(restoreEngine(databases)),
+];
+
+const etcdBackup = ({
+  observe,
+  steps,
+  owned,
+  look,
+}: ReturnType<typeof backupEngine>): Engine<EtcdBackupSpec, EtcdBackupFacts> => ({
+  ...backup,
+  ...{ owned, ...(look && { look }) },
+  observe: async (context) => ({
+    ...(await observe(context)),
+    createdAtMs: timeOf(context.resource?.metadata.creationTimestamp),
+    isOver: isOver(context.resource),
+    finalizers: finalizersOf(context.resource),
+  }),
+  steps: { ...steps, ...stepsOn(etcdBackupResource), letGo },
+});
+
+const etcdRestore = ({
+  observe,
+  steps,
+  owned,
+  look,
+}: ReturnType<typeof restoreEngine>): Engine<EtcdRestoreSpec, EtcdRestoreFacts> => ({
+  ...restore,
+  ...{ owned, ...(look && { look }) },
+  async observe(context) {
+    const { resource } = context;
+    const spec = etcdRestoreResource.spec.safeParse(resource?.['spec']).data;
+    const asked = resource && { ...resource, spec: spec && restoreOf(spec) };
+    const { source, ...facts } = await observe({ ...context, resource: asked });
+    const found = source.ok && 'origin' in source.value ? source.value : undefined;
+    return {
+      ...facts,
+      source: found ? { ok: true, value: { ...found, origin: { ...found.origin, fileOf: 'etcd' } } } : source,
+      isTaken: resource?.metadata.annotations?.[notesAnnotation] !== undefined,
+      isOver: isOver(resource),
+    };
+  },
+  steps: { ...steps, recordNotes: recordNotes(etcdRestoreResource) },
+});
+
+function finalizersOf(resource: KubeObject | undefined): string[] | null {
+  const { deletionTimestamp, finalizers = [] } = resource?.metadata ?? {};
+  return deletionTimestamp === undefined ? null : finalizers;
+}
+
+const letGo = (metadata: LetGo, context: ActContext) =>
+  patchAsRead(resourceTypeOf(etcdBackupResource), { metadata }, context);
+
+/** That operator never looks at one again of which it has said how it ended. */
+function isOver(resource: KubeObject | undefined): boolean {
+  const { succeeded, Reason, reason } = (resource?.['status'] ?? {}) as Record<string, unknown>;
+  return Boolean(succeeded || Reason || reason);
+}

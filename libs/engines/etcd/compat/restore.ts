@@ -1,0 +1,100 @@
+import { z } from 'zod';
+import { plan as planRestore, type RestoreFacts } from '../../../controllers/restore/plan.ts';
+import type { RestoreSpec } from '../../../members/backup/restore-resource.ts';
+import type { RecordNotes } from '../../../members/steps/state.ts';
+import type { Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
+import { observedStatus } from '../../../reconciler/status.ts';
+import { coreosApi } from '../resource.ts';
+import { checkPlace, placeOf, storageType, stores } from './destination.ts';
+
+/**
+ * EtcdRestore, as users of the archived coreos etcd-operator know it: a `Restore` that replaces what a cluster has. Here, too,
+ * nothing is touched before the snapshot was read and found whole.
+ */
+
+const restoreSpec = stores
+  .extend({
+    etcdCluster: z
+      .object({ name: z.string().min(1).describe('Its name, in the same namespace.') })
+      .describe('The EtcdCluster whose data is replaced.'),
+    backupStorageType: storageType,
+  })
+  .superRefine((spec, context) => checkPlace(spec.backupStorageType, spec, context));
+
+export type EtcdRestoreSpec = z.infer<typeof restoreSpec>;
+
+export const etcdRestoreResource = {
+  ...coreosApi,
+  ...{ kind: 'EtcdRestore', plural: 'etcdrestores', singular: 'etcdrestore', shortNames: [] },
+  description: 'Replaces the data of an EtcdCluster with a snapshot.',
+  spec: restoreSpec,
+  status: observedStatus('Complete (the cluster serves the data of the snapshot).').extend({
+    succeeded: z.boolean().optional().describe('Whether the cluster serves the data of the snapshot.'),
+    reason: z.string().optional().describe('Why it does not.'),
+  }),
+  printerColumns: [
+    {
+      ...{ name: 'Succeeded', type: 'boolean', jsonPath: '.status.succeeded' },
+      description: 'Whether the cluster serves the data of the snapshot.',
+    },
+  ],
+} satisfies ResourceDefinition;
+
+export interface EtcdRestoreFacts extends RestoreFacts {
+  /** It was noted that Quorate deals with it. */
+  isTaken: boolean;
+  /** The archived operator has dealt with it. */
+  isOver: boolean;
+}
+
+const asking = { engine: 'etcdrestore', resource: etcdRestoreResource };
+
+/** What a `Restore` of the same would say. */
+export function restoreOf(spec: EtcdRestoreSpec): RestoreSpec {
+  const { to, name: location } = placeOf(spec.backupStorageType, spec);
+  const cluster = { name: spec.etcdCluster.name, replace: true };
+  return { from: { kind: 'EtcdCluster', to, location }, cluster, drill: false };
+}
+
+function plan(spec: EtcdRestoreSpec | undefined, facts: EtcdRestoreFacts, nowMs: number): Plan {
+  const { resource, source, target, isTaken, isOver } = facts;
+  if (!spec || !resource) return planRestore(undefined, facts, nowMs);
+  if (!isTaken) {
+    if (isOver) {
+      const message = 'another operator has dealt with it already: it is not done again';
+      return { reason: 'DoneBefore', message, steps: [], status: undefined };
+    }
+    const { uid, resourceVersion } = resource;
+    const args: RecordNotes = { uid, resourceVersion, notes: { isDone: false } };
+    // From then on, what the status says was said by Quorate.
+    const why = 'it is noted that Quorate deals with it';
+    return {
+      reason: 'Beginning',
+      message: why,
+      steps: [{ step: 'recordNotes', why, args }],
+      status: undefined,
+    };
+  }
+  const { name } = spec.etcdCluster;
+  if (!resource.isDone && source.ok && target.ok && target.value === null) {
+    const message = `there is no EtcdCluster ${name} whose data can be replaced: apply it`;
+    const conditions = [{ type: 'Complete', status: 'False', reason: 'NoCluster', message } as const];
+    const status = { succeeded: false, reason: message, conditions };
+    return { reason: 'NoCluster', message, steps: [], status, requeueAfterMs: 5000 };
+  }
+  // Who brings this kind along knows that members without claims lose what they have.
+  const found = target.ok && target.value ? { ...target.value, mayEnd: true } : null;
+  const replaced = { ...facts, target: target.ok ? { ok: true as const, value: found } : target };
+  const planned = planRestore(restoreOf(spec), replaced, nowMs, asking);
+  const { conditions = [] } = planned.status ?? {};
+  const evidence =
+    planned.blocked?.evidence ?? (planned.status?.['state'] === 'Failed' ? planned.message : undefined);
+  const said = {
+    succeeded: resource.isDone && !resource.failed,
+    ...(evidence !== undefined && { reason: evidence }),
+  };
+  return { ...planned, status: { ...said, conditions } };
+}
+
+/** Raise the version with every change of what is decided for the same facts. */
+export const planner = { name: asking.engine, version: 1, resource: etcdRestoreResource, plan };

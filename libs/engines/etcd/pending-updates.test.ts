@@ -1,0 +1,99 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { podFact } from '../../members/facts/pod.ts';
+import type { DeleteObject } from '../../members/steps/objects.ts';
+import type { Step } from '../../reconciler/contract.ts';
+import { etcdRules } from './rules.ts';
+import type { Voter } from './steps/evidence.ts';
+import { firstArgs, madeFor, planFor, podFor, type Sketch, stepsOf, well, worldOf } from './testing/world.ts';
+
+const labels = { labels: { team: 'b' } };
+const resources = { resources: { limits: { memory: '2Gi' } } };
+const fixed = { podFact: { hasFixedSize: true as const } };
+
+/** Members that were made before the spec was changed. */
+const older = (...numbers: number[]): Sketch[] => numbers.map((number) => madeFor(number, undefined));
+
+const planWith = (members: Sketch[], pod: object, claims = true, size = members.length) =>
+  planFor({
+    ...{ members, size },
+    ...(claims && { claims }),
+    spec: { pod: { ...(claims && { persistentVolumeClaimSpec: {} }), ...pod } },
+  });
+
+const addedOf = (steps: Step[]) => steps.filter(({ step }) => step === 'addMember').length;
+
+test('a pod is made again for the spec of now, followers first, while all others reach quorum', () => {
+  const plan = planWith(older(1, 2, 3), labels);
+  assert.deepEqual([plan.reason, stepsOf(plan)], ['Renewing', ['deletePod example-2']]);
+  const { uid, voter } = firstArgs<DeleteObject & { voter?: Voter }>(plan);
+  assert.deepEqual([uid, voter?.id, voter?.needed], ['pod-2', 'a2', 2]);
+  assert.equal(plan.steps.at(-1)?.disruptive, true);
+  const last = planWith([...older(1), madeFor(2, labels), madeFor(3, labels)], labels);
+  assert.deepEqual(stepsOf(last), ['moveLeader example-2']);
+});
+
+test('a member whose pod is being deleted may still answer, and no other one goes meanwhile', () => {
+  const going = [...older(1), madeFor(2, undefined, { podFact: { deleting: true } }), ...older(3)];
+  assert.deepEqual(stepsOf(planWith(going, labels)), []);
+  const removed = stepsOf(planWith(going, {}, true, 2));
+  assert.ok(!removed.includes('removeMember example-3'), removed.join());
+});
+
+test('another repository restarts a member in its pod, and the next one waits until that has happened', () => {
+  const spec = { repository: 'mirror.example/etcd' };
+  assert.deepEqual(stepsOf(planFor({ members: well(1, 2, 3), spec })), ['setImage example-2']);
+  const podFact = { image: 'mirror.example/etcd:v3.4.23', changedFrom: 'container' };
+  const told = planFor({ members: [...well(1), { number: 2, podFact }, ...well(3)], spec });
+  assert.deepEqual([told.reason, stepsOf(told)], ['Upgrading', []]);
+});
+
+test('other resources restart nobody, also where one member is all there is, unless Kubernetes refuses', () => {
+  for (const numbers of [[1], [1, 2, 3]]) {
+    const plan = planWith(older(...numbers), resources);
+    assert.deepEqual(stepsOf(plan), [`resizePod example-${numbers[1] ?? 1}`]);
+  }
+  const three = [1, 2, 3].map((number) => madeFor(number, undefined, fixed));
+  assert.deepEqual(stepsOf(planWith(three, resources)), ['deletePod example-2']);
+  const alone = planWith([madeFor(1, undefined, fixed)], resources);
+  assert.deepEqual([alone.reason, alone.steps], ['Healthy', []]);
+});
+
+test('a member without a claim is replaced: another one is added first, and then it goes', () => {
+  const added = planWith(older(1, 2, 3), labels, false);
+  assert.deepEqual([added.reason, addedOf(added.steps)], ['Renewing', 1]);
+  const joining = { ...madeFor(4, labels), learner: true as const };
+  assert.deepEqual(stepsOf(planWith([...older(1, 2, 3), joining], labels, false, 3)), [
+    'promoteMember example-4',
+  ]);
+  const newer = madeFor(4, labels);
+  assert.deepEqual(stepsOf(planWith([...older(1, 2, 3), newer], labels, false, 3)), [
+    'removeMember example-3',
+  ]);
+  const last = [...older(1), ...[4, 5, 6].map((number) => madeFor(number, labels))];
+  assert.deepEqual(stepsOf(planWith(last, labels, false, 3)), ['moveLeader example-4']);
+});
+
+test('of fewer than three members none is taken away for a change', () => {
+  for (const claims of [true, false]) {
+    for (const members of [older(1), older(1, 2)]) {
+      const { reason, steps, blocked } = planWith(members, labels, claims);
+      assert.deepEqual([reason, steps, blocked], ['Healthy', [], undefined]);
+    }
+  }
+});
+
+test('what admission has added to a pod is no change of the spec', () => {
+  const { spec } = worldOf({ size: 1, spec: { pod: { etcdEnv: [{ name: 'A', value: '1' }] } } });
+  const members = [1, 2, 3].map((number): Sketch => {
+    const object = podFor(spec, number);
+    const [container] = (object['spec'] as { containers: { env: object[] }[] }).containers;
+    container?.env.unshift({ name: 'AGENT_HOST', value: 'node' });
+    container?.env.push({ name: 'AGENT_PORT', value: '1' });
+    const { madeWith, image } = podFact(etcdRules, object);
+    return { number, podFact: { madeWith, image } };
+  });
+  const planOf = (value: string) => planFor({ members, spec: { pod: { etcdEnv: [{ name: 'A', value }] } } });
+  assert.deepEqual([planOf('1').reason, planOf('1').steps], ['Healthy', []]);
+  assert.equal(planOf('2').reason, 'Renewing');
+});

@@ -1,0 +1,13 @@
+import type { Tie } from '../../reconciler/contract.ts';
+import type { MemberFact } from './facts.ts';
+
+/** A member follows whom it names as the leader. A read through it shows that it has all that was agreed on. */
+export function tie({ status, quorum }: MemberFact, _name: string, all: Record<string, MemberFact>): Tie {
+  if (!status.ok || status.value.leaderId === status.value.memberId) return {};
+  const { leaderId, isLearner, behind } = status.value;
+  const leader = Object.entries(all).find(
+    ([, other]) => other.status.ok && other.status.value.memberId === leaderId,
+  );
+  const lag = isLearner || behind ? 'behind' : quorum.ok ? 'in step' : 'cut off';
+  return { follows: leader?.[0], lag, behind };
+}

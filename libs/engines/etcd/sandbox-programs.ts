@@ -1,0 +1,12 @@
+import { join } from 'node:path';
+import type { Servers } from '../../reconciler/sandbox-programs.ts';
+
+export const servers: Servers = {
+  image: 'etcd',
+  packages: ['etcd-server', 'etcd-client'],
+  releases: { '3.4.23': 'bookworm', '3.5.16': 'trixie' },
+  // A machine may have the server alone, and the example needs its client.
+  versionCommand: ['sh', '-c', 'command -v etcdctl >/dev/null && etcd --version'],
+  variables: { ETCD: 'etcd', ETCDCTL: 'etcdctl' },
+  scripts: ['etcd', 'etcdctl'].map((name) => join(import.meta.dirname, 'sandbox', name)),
+};

@@ -1,0 +1,35 @@
+import type { Disk } from '../../../members/simulator/node.ts';
+import type { EtcdMember } from '../client/messages.ts';
+import { nameFromPeerUrls } from '../names.ts';
+import { quorumOf } from '../topology.ts';
+
+/** What a simulated member keeps on its volume, and who its data says that the members are. */
+export interface Data {
+  id: string;
+  /** How many entries its log has. */
+  log: number;
+  /** The members as of its last entry. */
+  members: EtcdMember[];
+  /** The size of its database file; as much as is in use where absent. */
+  sizeBytes?: number;
+}
+
+export const dataOn = (disk: Disk): Data | undefined => disk['etcd'] as Data | undefined;
+export const isListed = ({ id, members }: Data): boolean => members.some((member) => member.id === id);
+
+export const urlOf = (member: EtcdMember | undefined): string => member?.peerUrls[0] ?? '';
+export const newest = (all: Data[]): Data | undefined => all.toSorted((a, b) => b.log - a.log)[0];
+
+/** The ids of seeds follow from their peer URLs, so that all of them compute the same. */
+export const seedAt = (url: string): EtcdMember => ({
+  id: `seed-${nameFromPeerUrls([url])}`,
+  ...{ name: '', peerUrls: [url], clientUrls: [], isLearner: false },
+});
+
+/** The members that most entries tell of, where a majority of them is among these. */
+export function agreedBy(all: Data[]): EtcdMember[] | undefined {
+  const members = newest(all)?.members;
+  const voters = members?.filter(({ isLearner }) => !isLearner) ?? [];
+  const present = voters.filter(({ id }) => all.some((data) => data.id === id));
+  return members && present.length >= quorumOf(voters.length) ? members : undefined;
+}

@@ -1,0 +1,317 @@
+import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { Disk, Process } from '../../../members/simulator/node.ts';
+import { compareMinors, compareVersions, lowestVersion, partsOf } from '../../../members/spec/versions.ts';
+import type { Connect, EtcdClient } from '../client/client.ts';
+import { toEtcdError } from '../client/errors.ts';
+import type { EtcdMember } from '../client/messages.ts';
+import type { DatabaseFile } from '../database.ts';
+import type { MemberFact } from '../facts.ts';
+import { nameFromPeerUrls } from '../names.ts';
+import { agreedBy, type Data, dataOn, isListed, newest, seedAt, urlOf } from './data.ts';
+import { Databases } from './database.ts';
+import { deafAmong, wantsTls } from './tls.ts';
+
+/**
+ * etcd in small, for simulated worlds: who runs, who leads, what a quorum agrees on. Keys and values are a number of log
+ * entries, elections take no time, and all members that one quorum reaches see the same.
+ */
+
+interface Running {
+  process: Process;
+  data: Data;
+  version: string;
+  /** It has reached a quorum since it began. Before that it answers nothing. */
+  hasServed: boolean;
+}
+
+export interface EtcdLikeness extends FamiliarLikeness<MemberFact> {
+  connect: Connect;
+  /** The members that a running majority agrees on; `undefined` without one. */
+  members(): EtcdMember[] | undefined;
+  /** The names of the members whose processes run and are not stopped. */
+  live(): string[];
+  leader(): string | undefined;
+  /** Whether these disks are enough for a quorum, once all of their members run. */
+  isEnough(disks: Disk[]): boolean;
+  /** Clients write until a member has no more room; or they delete most of it, and have it forgotten. */
+  fillDatabase(pick: number): void;
+  emptyDatabase(): void;
+  databases: Databases;
+  files(): DatabaseFile[];
+  /** What must never happen to an etcd, and did. */
+  violations(): string[];
+}
+
+const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(peerUrls);
+
+/** `hasClients`: whether anybody has been told that what he wrote is safe. */
+export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikeness {
+  const processes = new Map<string, Running>();
+  /** Whose data was ever under a name. */
+  const held = new Map<string, string>();
+  /** What images hold whose tags say something else. */
+  const versions = new Map<string, string>();
+  const violations: string[] = [];
+  const databases = new Databases();
+  let given = 0;
+  let leaderId: string | undefined;
+  /** The lowest minor version of all members; it rises by itself and never falls. */
+  let clusterVersion: string | undefined;
+  /** How many entries clients were told are safe. */
+  let acknowledged = 0;
+
+  const live = () =>
+    [...processes.values()].filter(({ process, data }) => process.frozenTicks === 0 && isListed(data));
+  const agreed = () => agreedBy(live().map(({ data }) => data));
+  const runs = (id: string | undefined) => live().find(({ data }) => data.id === id);
+  const lowest = () => lowestVersion(live().map(({ version }) => version)) ?? '';
+
+  /** None that a member has that was observed. */
+  function nextId(): string {
+    const id = `m${++given}`;
+    return live().some(({ data }) => data.members.some((member) => member.id === id)) ? nextId() : id;
+  }
+
+  /** One more entry, after which these are the members. Voters have it at once, and learners catch up by and by. */
+  function append(members: EtcdMember[]): number {
+    const all = live().map(({ data }) => data);
+    const log = 1 + (newest(all)?.log ?? 0);
+    for (const data of all) {
+      const isLearner = members.some((member) => member.id === data.id && member.isLearner);
+      Object.assign(data, { log: isLearner ? Math.ceil((data.log + log) / 2) : log, members });
+    }
+    return log;
+  }
+
+  /** Why a process of this version cannot run. Notes a mix of versions that etcd does not support. */
+  function whyRefused(name: string, version: string): string | undefined {
+    if (clusterVersion !== undefined && compareMinors(version, clusterVersion) < 0)
+      return 'cluster cannot be downgraded';
+    const others = [...live().map((other) => other.version), clusterVersion ?? version];
+    const distant = others.find((other) => Math.abs(partsOf(other).minor - partsOf(version).minor) > 1);
+    if (distant !== undefined) violations.push(`${name} runs ${version} beside ${distant}`);
+    return undefined;
+  }
+
+  /** Begins on an empty disk, as its flags and its peers say. Answers its last words instead where it cannot. */
+  function begin({ name, command }: Process): Data | string {
+    const flag = (of: string) =>
+      command.find((each) => each.startsWith(`--${of}=`))?.slice(of.length + 3) ?? '';
+    const urls = flag('initial-cluster')
+      .split(',')
+      .map((each) => each.slice(each.indexOf('=') + 1));
+    if (!flag('initial-cluster')) return `couldn't find local name "${name}" in the initial cluster`;
+    const own = flag('initial-advertise-peer-urls');
+    const peers = live().filter(({ data: { id, members } }) =>
+      urls.includes(urlOf(members.find((member) => member.id === id))),
+    );
+    const known = newest(peers.map(({ data }) => data))?.members;
+    const self = known?.find((member) => urlOf(member) === own);
+    if (flag('initial-cluster-state') === 'new') {
+      if (self && self.clientUrls.length > 0) return `member ${self.id} has already been bootstrapped`;
+    } else if (!known || urls.length === 1) return 'cannot fetch cluster info from peer urls';
+    else if (known.map(urlOf).sort().join() !== urls.sort().join())
+      return 'error validating peerURLs: member count is unequal';
+    const members = known ?? urls.map(seedAt);
+    const member = members.find((each) => urlOf(each) === own);
+    if (!member) return 'error validating peerURLs: it is none of the members';
+    noteHolder(name, member, members);
+    return { id: member.id, log: 0, members };
+  }
+
+  /** A voter without its data may vote against what it has agreed to. Of two, the other one still has all that. */
+  function noteHolder(name: string, { id, isLearner }: EtcdMember, members: EtcdMember[]): void {
+    const before = held.get(name);
+    held.set(name, id);
+    if (before === undefined || !hasClients()) return;
+    if (before !== id) violations.push(`the number of ${name} is given twice`);
+    else if (!isLearner && members.length !== 2) violations.push(`${name} votes with an empty disk`);
+  }
+
+  /** With a quorum a client writes, all running members catch up, newcomers by and by, and are noted as started. */
+  function replicate(): void {
+    const members = agreed();
+    if (!members) {
+      leaderId = undefined;
+      return;
+    }
+    const next = members.map((member): EtcdMember => {
+      const name = nameOf(member);
+      const hasStarted = member.clientUrls.length > 0 || runs(member.id) !== undefined;
+      return hasStarted ? { ...member, name, clientUrls: [`http://${name}:2379`] } : member;
+    });
+    for (const each of live()) each.hasServed = true;
+    const log = append(next);
+    if (hasClients() && log <= acknowledged)
+      violations.push(`acknowledged entries are lost: ${acknowledged} became ${log - 1}`);
+    acknowledged = log;
+    noteDeaf(next);
+    const mayLead = next.filter((member) => !member.isLearner && runs(member.id));
+    if (!mayLead.some(({ id }) => id === leaderId)) leaderId = mayLead[0]?.id;
+    const isComplete = next.every(({ id }) => runs(id));
+    if (isComplete && (clusterVersion === undefined || compareMinors(lowest(), clusterVersion) > 0))
+      clusterVersion = lowest();
+  }
+
+  /** Two that run can always speak to each other, however one of them was just made. */
+  function noteDeaf(members: EtcdMember[]): void {
+    const listed = members.flatMap((member) => {
+      const process = runs(member.id)?.process;
+      return process ? [{ process, url: urlOf(member) }] : [];
+    });
+    violations.push(...deafAmong(listed));
+  }
+
+  const connect: Connect = (endpoint, options = {}): EtcdClient => {
+    const refuse = (details: string) =>
+      toEtcdError({ code: 14, details }, { name: 'a call', endpoint, connected: true });
+    const found = () => {
+      const member = live().find(({ process }) => `${process.ip}:2379` === endpoint);
+      if (!member?.hasServed || member.process.hiddenTicks > 0) throw refuse('no connection');
+      // Who says nothing of it is a person, and knows how to come.
+      if ('tls' in options && wantsTls(member.process) !== (options.tls !== undefined))
+        throw refuse('it speaks otherwise');
+      return member;
+    };
+    const isLearner = ({ id, members }: Data) =>
+      members.some((member) => member.id === id && member.isLearner);
+    const voter = () => {
+      const { data } = found();
+      if (isLearner(data)) throw refuse('etcdserver: rpc not supported for learner');
+      return data;
+    };
+    /** The members, as a quorum knows them that this one reaches. */
+    const quorum = () => {
+      const { id } = voter();
+      const members = agreed();
+      if (!members?.some((member) => member.id === id)) throw refuse('etcdserver: no leader');
+      return members;
+    };
+    const others = () => Promise.reject(new Error('the likeness has no keys'));
+    return {
+      async status() {
+        const member = found();
+        const { data, version } = member;
+        const leader = agreed()?.some(({ id }) => id === data.id) ? leaderId : undefined;
+        const log = String(data.log);
+        return {
+          ...{
+            memberId: data.id,
+            clusterId: 'c',
+            version,
+            leaderId: leader ?? '0',
+            isLearner: isLearner(data),
+          },
+          ...databases.statusOf(member),
+          ...{ revision: log, raftTerm: '1', raftIndex: log, raftAppliedIndex: log },
+        };
+      },
+      async members() {
+        const { id, members } = voter();
+        const known = agreed()?.some((member) => member.id === id) ? agreed() : members;
+        return (known ?? []).toSorted((a, b) => (a.id < b.id ? -1 : 1));
+      },
+      async readLinearizable() {
+        quorum();
+      },
+      async addMember(peerUrls, { learner }) {
+        const members = quorum();
+        if (members.some((other) => other.peerUrls.join() === peerUrls.join()))
+          throw refuse('etcdserver: Peer URLs already exists');
+        const isLearning = learner && compareVersions(lowest(), '3.4.0') >= 0;
+        const member = { id: nextId(), name: '', peerUrls, clientUrls: [], isLearner: isLearning };
+        append([...members, member]);
+        return { member, members: [...members, member] };
+      },
+      async promoteMember(id) {
+        const members = quorum();
+        const log = newest(live().map(({ data }) => data))?.log ?? 0;
+        if ((runs(id)?.data.log ?? 0) < log * 0.9)
+          throw refuse('etcdserver: can only promote a learner member which is in sync with leader');
+        append(members.map((member) => (member.id === id ? { ...member, isLearner: false } : member)));
+      },
+      async removeMember(id) {
+        const members = quorum();
+        if (!members.some((member) => member.id === id)) throw refuse('etcdserver: member not found');
+        append(members.filter((member) => member.id !== id));
+      },
+      async updateMember(id, peerUrls) {
+        append(quorum().map((member) => (member.id === id ? { ...member, peerUrls } : member)));
+      },
+      async moveLeader(targetId) {
+        quorum();
+        if (found().data.id !== leaderId) throw refuse('etcdserver: not leader');
+        if (!runs(targetId)) throw refuse('etcdserver: request timed out, leader transfer took too long');
+        leaderId = targetId;
+      },
+      async defragment() {
+        const member = found();
+        const rest = live().filter((other) => other !== member && !isLearner(other.data));
+        violations.push(...databases.defragment(member, rest, member.data.id === leaderId));
+        throw toEtcdError({ code: 4, details: '' }, { name: 'defragment', endpoint, connected: true });
+      },
+      async setNoSpace(memberId, isRaised) {
+        quorum();
+        databases.full = databases.full.filter((id) => id !== memberId).concat(isRaised ? memberId : []);
+      },
+      ...{ put: others, delete: others, get: others, range: others },
+      close: () => undefined,
+    };
+  };
+
+  return {
+    ...{ connect, members: agreed, databases },
+    live: () => live().map(({ process }) => process.name),
+    leader: () => runs(leaderId)?.process.name,
+    fillDatabase(pick) {
+      const member = live()[pick % Math.max(1, live().length)];
+      if (member && agreed()) databases.fill(live(), member.data.id);
+    },
+    emptyDatabase: () => databases.empty(live()),
+    files: () => live().map((member) => databases.fileOf(member)),
+    isEnough: (disks) => agreedBy(disks.flatMap((disk) => dataOn(disk) ?? [])) !== undefined,
+    violations: () => violations,
+    start(process) {
+      const { disk, name, image } = process;
+      // One that was observed runs already, whatever the tag of its image says.
+      const observed = disk['version'] as string | undefined;
+      if (observed !== undefined) versions.set(image, observed);
+      const version = versions.get(image) ?? image.replace(/^.*:v/, '');
+      // The first process of all begins a cluster that knows of none before it.
+      if (!hasClients() && live().length === 0 && !dataOn(disk)) clusterVersion = undefined;
+      const refusal = observed === undefined ? whyRefused(name, version) : undefined;
+      if (refusal !== undefined) return refusal;
+      const data = dataOn(disk) ?? begin(process);
+      if (typeof data === 'string') return data;
+      if (!isListed(data)) return 'the member has been permanently removed from the cluster';
+      disk['etcd'] = data;
+      processes.set(name, { process, data, version, hasServed: observed !== undefined });
+      delete disk['version'];
+      return undefined;
+    },
+    isReady(process) {
+      const own = live().find((each) => each.process === process);
+      return agreed()?.some(({ id }) => id === own?.data.id) ?? false;
+    },
+    tick(running) {
+      for (const [name, { process }] of processes)
+        if (!running.includes(process) && process.frozenTicks === 0) processes.delete(name);
+      replicate();
+    },
+    diskOf(name, answers) {
+      const all = Object.values(answers);
+      const lists = [...all.filter(({ quorum }) => quorum.ok), ...all];
+      const members = lists.flatMap((said) => (said.members.ok ? [said.members.value] : []))[0] ?? [];
+      const status = answers[name]?.status;
+      if (!status?.ok) {
+        const isBeginning = members.some((each) => nameOf(each) === name && each.clientUrls.length === 0);
+        return isBeginning ? {} : undefined;
+      }
+      const { memberId: id, version, leaderId: leader } = status.value;
+      if (leader !== '0') leaderId = leader;
+      const sizeBytes = databases.adopt(status.value);
+      const etcd: Data = { id, log: 1, members, ...(sizeBytes !== undefined && { sizeBytes }) };
+      return { etcd, version };
+    },
+  };
+}

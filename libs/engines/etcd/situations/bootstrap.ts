@@ -1,0 +1,160 @@
+import { isFinished, isKept } from '../../../members/facts/facts.ts';
+import { memberName } from '../../../members/names.ts';
+import { mendLabels, mendServices } from '../../../members/objects/ensure.ts';
+import {
+  badName,
+  dataFound,
+  originDamaged,
+  paused,
+  predecessorLeft,
+  runByAnother,
+} from '../../../members/situations/bootstrap.ts';
+import { certificateMissing } from '../../../members/situations/certificates.ts';
+import { hasEnded } from '../../../members/situations/config.ts';
+import { imageCorrected, specCorrected, versionCorrected } from '../../../members/situations/pod-repair.ts';
+import { replacing } from '../../../members/situations/restore-in-place.ts';
+import { renewalOf } from '../../../members/situations/rolling-update.ts';
+import { notesDamaged, notesLost, notesOutdated } from '../../../members/situations/state.ts';
+import { hasBegun, type Notes, seedNumbers } from '../../../members/state.ts';
+import { createClaim, createMember, deletePod, recordNotes } from '../../../members/steps/plan.ts';
+import { certificateSteps } from '../../../members/tls/certificates.ts';
+import { claimOf, highestNumber, podOf } from '../../../members/world.ts';
+import type { Blocked } from '../../../reconciler/contract.ts';
+import { isDataGone } from '../facts.ts';
+import type { Situation, World } from '../world.ts';
+
+/** How long all seeds are waited for before a quorum of them is enough to call the cluster formed. */
+const seedingPatienceMs = 20_000;
+
+/** Members that are not those that it was seeded with show that a cluster has formed. */
+const otherMembers = ({ membership }: World, notes: Notes): string | undefined => {
+  const numbers = membership?.members.map(({ number }) => number ?? 0).sort((a, b) => a - b);
+  const isOther = numbers && numbers.join() !== seedNumbers(notes).join();
+  return isOther ? `its members are not the ${notes.seeds} that it was seeded with` : undefined;
+};
+
+const notBootstrapped: Situation = {
+  reason: 'NotBootstrapped',
+  decide(world) {
+    if (hasBegun(world.notes)) return undefined;
+    // A backup is one member's: the others join it, and so it may be of a cluster of any size.
+    const size = world.resource.origin ? 1 : world.spec.size;
+    const { version, tls } = world.template;
+    const listed = tls?.members && { tls: tls.members.files, onlyTls: true as const };
+    const lastNumber = highestNumber(world) + size;
+    const notes: Notes = { seeds: size, lastNumber, formed: false, version, ...listed };
+    const seeds = seedNumbers(notes);
+    return {
+      message: `a new cluster of ${size} member(s) is bootstrapped`,
+      steps: [
+        recordNotes(
+          world,
+          notes,
+          `a new cluster of ${size}: recorded before the first member is made, so that it is never bootstrapped twice`,
+        ),
+        ...mendServices({ ...world, notes }, false),
+        ...seeds.flatMap((number, index) =>
+          createMember({ ...world, notes }, number, { as: 'seed', seeds }, `seed ${index + 1} of ${size}`),
+        ),
+      ],
+      requeueAfterMs: 250,
+    };
+  },
+};
+
+/**
+ * The seeds come up. Nothing is promised to clients yet: their service leads nowhere before the cluster has formed. So
+ * a seed that is missing is made again, unless etcd says that it has already taken part.
+ */
+const seeding: Situation = {
+  reason: 'Seeding',
+  decide(world) {
+    const { notes, membership } = world;
+    if (!notes || notes.formed) return undefined;
+    const seeds = seedNumbers(notes);
+    const listed = (number: number) => membership?.members.find((member) => member.number === number);
+    const missing = seeds.filter((number) => !podOf(world, number));
+    const tookPart = missing.filter((number) => listed(number)?.started && !isKept(claimOf(world, number)));
+    // What the spec asked for may be why, and nobody has agreed on anything with those that do not run.
+    const isSilent = Object.values(world.facts.members).every(({ status }) => !status.ok);
+    const corrected = world.pods.filter(
+      (pod) => isSilent && hasEnded(pod) && !pod.deleting && renewalOf(world, pod, pod.version)?.by === 'pod',
+    );
+    const steps = [
+      ...mendServices(world, false),
+      ...corrected.map((pod) => deletePod(pod, `pod ${pod.name}: it does not run, and the spec has changed`)),
+      ...world.pods
+        .filter((pod) => isFinished(pod) && !pod.deleting)
+        .map((pod) => deletePod(pod, `pod ${pod.name}: it ended before the cluster had formed`)),
+      // A pod whose claim was deleted before it was scheduled waits for one of that name.
+      ...seeds
+        .filter((number) => podOf(world, number)?.claimName && !claimOf(world, number))
+        .flatMap((number) => createClaim(world, number)),
+      ...missing
+        .filter((number) => !tookPart.includes(number) && !claimOf(world, number)?.deleting)
+        .flatMap((number) =>
+          createMember(world, number, { as: 'seed', seeds }, `one of ${seeds.length} seeds is missing`),
+        ),
+    ];
+    const patient = world.nowMs - world.resource.createdAtMs < seedingPatienceMs;
+    const complete =
+      membership !== undefined &&
+      seeds.every((number) => listed(number)?.healthy || tookPart.includes(number));
+    if (membership && steps.length === 0 && (complete || !patient)) {
+      return {
+        message: `${membership.healthy.length} of ${seeds.length} seeds have formed the cluster`,
+        steps: [
+          recordNotes(
+            world,
+            { ...notes, formed: true },
+            'the cluster has formed: its seeds reach quorum, so from now on members are only added to it',
+          ),
+          ...mendServices(world, true),
+        ],
+        requeueAfterMs: 100,
+      };
+    }
+    const up = membership?.healthy.length ?? 0;
+    const waiting = seeds
+      .map((number) => memberName(world.cluster.name, number))
+      .filter((name) => {
+        const answer = world.facts.members[name];
+        return !answer?.quorum.ok;
+      });
+    const trouble = world.pods.flatMap((pod) => (pod.trouble ? [`${pod.name}: ${pod.trouble}`] : []));
+    return {
+      message: `${up} of ${seeds.length} seeds reach quorum; waiting for ${waiting.join(', ')}${trouble.length > 0 ? ` (${trouble.join('; ')})` : ''}`,
+      about: waiting,
+      steps: [...certificateSteps(world), ...steps, ...mendLabels(world)],
+      requeueAfterMs: patient ? 200 : 2000,
+      ...(!membership && world.pods.some((pod) => isDataGone(pod)) && { blocked: seedLostRule(trouble) }),
+    };
+  },
+};
+
+/** Some seeds had agreed on data already, and too few of them still have it. */
+const seedLostRule = (trouble: string[]): Blocked => ({
+  rule: 'a seed that has taken part in its cluster never begins again without its data',
+  evidence: trouble.join('; '),
+  action: 'delete the resource and create it again: the cluster had not been handed over to clients yet',
+});
+
+/** In order of precedence. All come before anything that is decided about a formed cluster. */
+export const birth: Situation[] = [
+  paused,
+  badName,
+  runByAnother,
+  predecessorLeft,
+  dataFound,
+  replacing,
+  notesDamaged,
+  notesLost,
+  notesOutdated(otherMembers),
+  originDamaged,
+  certificateMissing,
+  notBootstrapped,
+  versionCorrected,
+  imageCorrected,
+  specCorrected,
+  seeding,
+];

@@ -1,0 +1,86 @@
+import { replaced } from '../pending-updates.ts';
+import { health, mayRemove } from '../quorum.ts';
+import type { Member } from '../topology.ts';
+import type { QuorateWorld, Situation } from '../world.ts';
+import { databaseFragmented, databaseFull, databaseShrunk, roomUncounted } from './database.ts';
+import { newcomer } from './learner.ts';
+import { quorumRule, removal, troubleOf } from './members.ts';
+import { upgrade, upgradeWaits } from './upgrade.ts';
+
+/** A formed cluster with quorum, whose members all have their place: is it the size and version wanted? */
+
+type SizeSituation = Situation<QuorateWorld>;
+
+const scaleIn: SizeSituation = {
+  reason: 'ScaleIn',
+  decide(world) {
+    const { membership, spec } = world;
+    const surplus = membership.voters.length - spec.size;
+    if (surplus <= 0) return undefined;
+    const outdated = replaced(world).map(({ id }) => id);
+    const isOutdated = ({ id }: Member) => outdated.includes(id);
+    const candidates = membership.voters
+      .filter((voter) => !voter.isLeader || isOutdated(voter))
+      .sort((a, b) => byUse(a, b, isOutdated));
+    const member = candidates.find((candidate) => mayRemove(membership, candidate));
+    const goal = `${membership.voters.length} members, ${spec.size} wanted`;
+    if (!member) {
+      return {
+        message: `${goal}: no member can be removed, ${health(membership)}`,
+        blocked: quorumRule(membership, [goal]),
+        requeueAfterMs: 1000,
+      };
+    }
+    const choice = isOutdated(member) ? 'it is not as the spec asks for' : 'it does not lead';
+    const why = `member ${member.name}: ${goal}; ${choice}, and the rest keeps quorum`;
+    return removal(membership, member, why);
+  },
+};
+
+/**
+ * Who goes first: those that do not answer, then those that would have to be replaced, then the youngest. The leader is a
+ * candidate only where it would have to be replaced, and then the last of those.
+ */
+const byUse = (a: Member, b: Member, isOutdated: (member: Member) => boolean): number =>
+  Number(a.healthy) - Number(b.healthy) ||
+  Number(isOutdated(b)) - Number(isOutdated(a)) ||
+  Number(a.isLeader) - Number(b.isLeader) ||
+  (b.number ?? 0) - (a.number ?? 0) ||
+  (a.id < b.id ? -1 : 1);
+
+const scaleOut: SizeSituation = {
+  reason: 'ScaleOut',
+  decide(world) {
+    const { length } = world.membership.members;
+    const { size: wanted } = world.spec;
+    return length >= wanted ? undefined : newcomer(world, `${length} members, ${wanted} wanted`);
+  },
+};
+
+const unhealthy: SizeSituation = {
+  reason: 'MemberUnhealthy',
+  decide({ membership, spec }) {
+    const silent = membership.voters.filter((voter) => !voter.healthy);
+    if (silent.length === 0 && membership.voters.length >= spec.size) return undefined;
+    const who = silent.map(
+      (member) =>
+        `${member.name}${member.pod?.deleting === false ? '' : ' (its pod is being deleted)'}${troubleOf(member)}`,
+    );
+    return {
+      message: `${health(membership)}; not answering: ${who.join(', ')}`,
+      about: silent.map((member) => member.name),
+      requeueAfterMs: 1000,
+    };
+  },
+};
+
+const healthy: SizeSituation = {
+  reason: 'Healthy',
+  decide: ({ membership }) => ({ message: `all well: ${health(membership)}`, requeueAfterMs: 10_000 }),
+};
+
+export const size: SizeSituation[] = [
+  ...[scaleIn, scaleOut, databaseShrunk, databaseFull],
+  ...[...upgradeWaits, unhealthy, ...upgrade],
+  ...[roomUncounted, databaseFragmented, healthy],
+];

@@ -1,0 +1,162 @@
+import { json } from 'node:stream/consumers';
+import { QuorateError } from '../../../errors/catalogue.ts';
+import type { Access, KeptPart } from '../../../reconciler/backup.ts';
+import { answerTimeoutMs, type Brokers, ends, offsetAt, openBrokers } from '../brokers.ts';
+import { loadKafka } from '../client/connection.ts';
+import { isRefusal } from '../client/refusals.ts';
+import { requestsOf } from '../client/requests.ts';
+import { ofTopic, settingsOf } from '../client/topics.ts';
+import { kafkaError } from '../errors.ts';
+import {
+  framesIn,
+  groupsFile,
+  type KeptPosition,
+  type KeptTopic,
+  keptPositions,
+  keptTopics,
+  topicsFile,
+} from './files.ts';
+import { signed } from './messages.ts';
+
+/** Brings a backup into a cluster that no client has come to yet. */
+
+/** With these a topic takes every message as it is, and keeps it. It gets its own settings in the end. */
+const whileFilled = {
+  ...{ 'cleanup.policy': 'delete', 'retention.ms': '-1', 'retention.bytes': '-1' },
+  ...{ 'max.message.bytes': String(2 ** 30), 'message.timestamp.type': 'CreateTime' },
+  'message.timestamp.before.max.ms': String(Number.MAX_SAFE_INTEGER),
+  'message.timestamp.after.max.ms': String(Number.MAX_SAFE_INTEGER),
+};
+
+const listOf = (config: Record<string, string>) =>
+  Object.entries(config).map(([name, value]) => ({ name, value }));
+
+export async function fill(hosts: string[], parts: KeptPart[], access: Access): Promise<void> {
+  const partOf = (name: string): KeptPart => {
+    const found = parts.find((part) => part.name === name);
+    if (!found) throw new QuorateError('BACKUP_DAMAGED', `it has no file ${name}`);
+    return found;
+  };
+  const contentOf = async (name: string) => {
+    let value: unknown;
+    await partOf(name).read(async (content) => {
+      value = await json(content);
+    });
+    return value;
+  };
+  const topics = keptTopics.parse(await contentOf(topicsFile));
+  const positions = keptPositions.parse(await contentOf(groupsFile));
+  const brokers = openBrokers(await loadKafka(), hosts, access);
+  try {
+    const starts = new Map<string, bigint[]>();
+    for (const topic of topics) {
+      const firsts = await makeEmpty(brokers, topic, hosts.length);
+      starts.set(topic.name, firsts);
+      await partOf(topic.file).read((content) => send(brokers, topic.name, firsts, content));
+      await configure(brokers, topic.name, topic.config);
+    }
+    for (const [group, some] of Map.groupBy(positions, (each) => each.group))
+      await commit(brokers, group, some, starts);
+  } finally {
+    brokers.close();
+  }
+}
+
+/** Gives the topic these settings and no others. A newer version may not know all of them any more. */
+const configure = (brokers: Brokers, name: string, config: Record<string, string>) =>
+  brokers.atAny(async (connection, kafka) => {
+    const topic = { resourceType: ofTopic, resourceName: name };
+    const known = await settingsOf(connection, kafka, [{ ...topic, configurationKeys: null }]);
+    const configs = listOf(config).filter((each) => known.has(`${name} ${each.name}`));
+    await kafka.alterConfigsV2.api.async(connection, [{ ...topic, configs }], false);
+  });
+
+/**
+ * Answers the offset at which each partition begins. What an attempt before has left is cut off: the settings of a cluster may forbid to
+ * delete a topic.
+ */
+async function makeEmpty(
+  brokers: Brokers,
+  { name, partitions, copies }: KeptTopic,
+  count: number,
+): Promise<bigint[]> {
+  const shape = { numPartitions: partitions, replicationFactor: Math.min(copies, count), assignments: [] };
+  const isNew = await brokers.atAny((connection, kafka) =>
+    kafka.createTopicsV7.api
+      .async(connection, [{ name, ...shape, configs: listOf(whileFilled) }], answerTimeoutMs, false)
+      .then(
+        () => true,
+        (error: unknown) => {
+          if (!isRefusal(error, 'TOPIC_ALREADY_EXISTS')) throw error;
+          return false;
+        },
+      ),
+  );
+  if (isNew) return Array(partitions).fill(0n);
+  await configure(brokers, name, whileFilled);
+  const firsts: bigint[] = [];
+  for (let partitionIndex = 0; partitionIndex < partitions; partitionIndex++) {
+    const offset = await brokers.atLeader(name, partitionIndex, offsetAt(name, partitionIndex, ends.last));
+    await brokers.atLeader(name, partitionIndex, (connection, kafka) =>
+      kafka.deleteRecordsV2.api.async(
+        connection,
+        [{ name, partitions: [{ partitionIndex, offset }] }],
+        answerTimeoutMs,
+      ),
+    );
+    firsts.push(offset);
+  }
+  return firsts;
+}
+
+/** Consumer groups count on each message being there once, also where its answer was lost and it is sent again. */
+async function send(
+  brokers: Brokers,
+  name: string,
+  firsts: bigint[],
+  content: AsyncIterable<Buffer>,
+): Promise<void> {
+  const producer = await brokers.atAny((connection, kafka) =>
+    kafka.initProducerIdV4.api.async(connection, null, answerTimeoutMs, -1n, -1),
+  );
+  const sent = firsts.map(() => 0);
+  for await (const { partition, count, batch } of framesIn(content)) {
+    const before = sent[partition] ?? 0;
+    await brokers.atLeader(name, partition, (connection, kafka) =>
+      requestsOf(kafka).produceBatch.async(
+        connection,
+        name,
+        partition,
+        signed(kafka, batch, producer, before),
+        answerTimeoutMs,
+      ),
+    );
+    sent[partition] = before + count;
+  }
+  for (const [partition, first] of firsts.entries()) {
+    const has = (await brokers.atLeader(name, partition, offsetAt(name, partition, ends.last))) - first;
+    if (Number(has) !== sent[partition])
+      throw kafkaError(
+        'KAFKA_REFUSED',
+        `${name}-${partition} has ${has} messages, and was sent ${sent[partition]}`,
+      );
+  }
+}
+
+async function commit(
+  brokers: Brokers,
+  group: string,
+  positions: KeptPosition[],
+  starts: Map<string, bigint[]>,
+): Promise<void> {
+  const topics = [...Map.groupBy(positions, ({ topic }) => topic)].map(([name, some]) => ({
+    name,
+    partitions: some.map(({ partition, read, metadata }) => ({
+      ...{ partitionIndex: partition, committedOffset: (starts.get(name)?.[partition] ?? 0n) + BigInt(read) },
+      ...{ committedLeaderEpoch: -1, committedMetadata: metadata },
+    })),
+  }));
+  await brokers.atCoordinator(group, (connection, kafka) =>
+    kafka.offsetCommitV8.api.async(connection, group, -1, '', null, topics),
+  );
+}

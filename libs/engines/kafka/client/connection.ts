@@ -1,0 +1,64 @@
+import type * as Kafka from '@platformatic/kafka';
+import { messageOf } from '../../../errors/catalogue.ts';
+import type { TrustedName } from '../../../members/auth/credentials.ts';
+import { isKafkaError, kafkaError } from '../errors.ts';
+import { refusalsIn } from './refusals.ts';
+import { timeoutMs } from './requests.ts';
+
+/** How a server of Kafka is spoken to. */
+
+/** What is done on a connection. */
+export type Use<Value> = (connection: Kafka.Connection, kafka: typeof Kafka) => Promise<Value>;
+
+/** How a connection comes with TLS, to members whose certificate is good for this name. */
+export const tlsOptions = (tls: TrustedName | undefined) =>
+  tls ? { tls: { ca: tls.authority, servername: tls.name, ...tls.pair } } : {};
+
+/** It takes a second to load, which those are spared who have no Kafka. */
+export const loadKafka = () => import('@platformatic/kafka');
+
+/** One that is not open yet. Each answer may take so long, in milliseconds. */
+export function connectionFor(kafka: typeof Kafka, tls: TrustedName | undefined, limitMs: number) {
+  const connection = new kafka.Connection('quorate', {
+    ...{ connectTimeout: timeoutMs, requestTimeout: limitMs },
+    ...tlsOptions(tls),
+  });
+  // Whoever waits for it is told.
+  connection.on('error', () => undefined);
+  return connection;
+}
+
+/** Runs things on a connection of their own, at a port of this member. They reject with KAFKA_UNREACHABLE or KAFKA_REFUSED. */
+export const speakTo = (ip: string, signal: AbortSignal, tls: TrustedName | undefined) =>
+  async function at<Value>(port: number, use: Use<Value>): Promise<Value> {
+    const kafka = await loadKafka();
+    const connection = connectionFor(kafka, tls, timeoutMs);
+    const { promise: aborted, reject } = Promise.withResolvers<never>();
+    const abort = () => reject(signal.reason);
+    signal.addEventListener('abort', abort);
+    try {
+      signal.throwIfAborted();
+      const work = async () => {
+        await connection.connect(ip, port);
+        return use(connection, kafka);
+      };
+      return await Promise.race([work(), aborted]);
+    } catch (error) {
+      throw asOurs(ip, error);
+    } finally {
+      signal.removeEventListener('abort', abort);
+      connection.socket?.destroy();
+    }
+  };
+
+export function asOurs(host: string, error: unknown): unknown {
+  if (isKafkaError(error, 'KAFKA_REFUSED') || isKafkaError(error, 'KAFKA_UNREACHABLE')) return error;
+  const refusals = refusalsIn(error).map(({ apiId, serverErrorMessage }) => serverErrorMessage || apiId);
+  if (refusals.length === 0)
+    return kafkaError('KAFKA_UNREACHABLE', `${host}: ${messageOf(error)}`, {}, error);
+  return kafkaError('KAFKA_REFUSED', `${host}: ${[...new Set(refusals)].join('; ')}`, {}, error);
+}
+
+/** The member is there, and nothing listens at that port. */
+export const isClosed = (error: unknown): boolean =>
+  error instanceof Error && (('code' in error && error.code === 'ECONNREFUSED') || isClosed(error.cause));

@@ -1,0 +1,121 @@
+import type * as Kafka from '@platformatic/kafka';
+import {
+  type BrokersFact,
+  type ControllerFact,
+  type Partition,
+  partitionsFact,
+  type QuorumFact,
+  zonesFact,
+} from '../facts.ts';
+import { nextMoves } from '../reassignment.ts';
+import { isRefusal } from './refusals.ts';
+import { timeoutMs } from './requests.ts';
+import { ofTopic, settingsOf } from './topics.ts';
+
+/** What controllers and brokers are asked about the whole cluster. */
+
+/** A number of Kafka's protocol, in requests about settings. */
+export const ofBroker = 4 as const;
+
+/** The settings that all members have. Those of one member can be set at that member alone. */
+export const ofAll = '';
+
+export const rates = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
+export const least = 'min.insync.replicas';
+
+/** A controller that has not caught up for so long is behind, in milliseconds. */
+const behindMs = 5000;
+
+/** Of a controller; `undefined` where it does not lead. */
+export async function quorumOf(
+  connection: Kafka.Connection,
+  kafka: typeof Kafka,
+): Promise<QuorumFact | undefined> {
+  const asked = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
+  const said = await kafka.describeQuorumV2.api.async(connection, asked).catch((error: unknown) => {
+    if (!isRefusal(error, 'NOT_LEADER_OR_FOLLOWER')) throw error;
+  });
+  const quorum = said?.topics[0]?.partitions[0];
+  if (!said || !quorum) return undefined;
+  const { leaderEpoch: epoch, currentVoters, observers } = quorum;
+  const latest = Math.max(...currentVoters.map(({ lastCaughtUpTimestamp }) => Number(lastCaughtUpTimestamp)));
+  const controllers = (some: typeof observers) =>
+    some
+      .map((each): ControllerFact => {
+        const isCurrent = latest - Number(each.lastCaughtUpTimestamp) < behindMs;
+        return { number: each.replicaId, directory: each.replicaDirectoryId, isCurrent };
+      })
+      .sort((a, b) => a.number - b.number);
+  return {
+    ...{ epoch, voters: controllers(currentVoters), observers: controllers(observers) },
+    listeners: Object.fromEntries(
+      said.nodes.map(({ nodeId, listeners }) => [nodeId, listeners.map(({ name }) => name).sort()]),
+    ),
+  };
+}
+
+/** Of a broker. */
+export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafka): Promise<BrokersFact> {
+  const { partitions, brokers, ...zones } = await partitionsOf(connection, kafka);
+  const behind = partitions.filter(({ copies, inSync }) => inSync.length < copies.length);
+  const settings = await settingsOf(connection, kafka, [
+    { resourceType: ofBroker, resourceName: ofAll, configurationKeys: [...rates, least] },
+    ...[...new Set(behind.map(({ topic }) => topic))].map((topic) => ({
+      ...{ resourceType: ofTopic, resourceName: topic, configurationKeys: [least] },
+    })),
+  ]);
+  const { held } = await featuresOf(connection, kafka);
+  const forAll = (name = '') => {
+    const value = settings.get(`${ofAll} ${name}`);
+    return value == null ? null : Number(value);
+  };
+  return {
+    ...{ brokers, ...zones },
+    partitions: partitionsFact(partitions, brokers, (topic) =>
+      Number(settings.get(`${topic} ${least}`) ?? 1),
+    ),
+    uneven: nextMoves(partitions, brokers, zones.zones).length,
+    rate: forAll(rates[0]),
+    leastInSync: forAll(least),
+    held,
+  };
+}
+
+export async function partitionsOf(connection: Kafka.Connection, kafka: typeof Kafka) {
+  const { metadataV12, listPartitionReassignmentsV0 } = kafka;
+  const { brokers, topics } = await metadataV12.api.async(connection, null, false, false).catch((error) => {
+    // A partition without a leader is an error in an answer that is whole.
+    if (error instanceof kafka.ResponseError && 'response' in error)
+      return error.response as Kafka.metadataV12.MetadataResponse;
+    throw error;
+  });
+  const moving = await listPartitionReassignmentsV0.api.async(connection, timeoutMs, null);
+  const leaving = new Map(
+    moving.topics.flatMap(({ name, partitions }) =>
+      partitions.map(({ partitionIndex, removingReplicas }) => [
+        `${name}-${partitionIndex}`,
+        removingReplicas,
+      ]),
+    ),
+  );
+  const partitions = topics.flatMap(({ name, partitions: some }) =>
+    some.map(({ partitionIndex: index, leaderId, replicaNodes: copies, isrNodes }): Partition => {
+      const wanted = copies.filter((number) => !leaving.get(`${name}-${index}`)?.includes(number));
+      const leader = leaderId < 0 ? undefined : leaderId;
+      return { topic: name ?? '', index, leader, copies, wanted, inSync: isrNodes };
+    }),
+  );
+  const numbers = brokers.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
+  return { partitions, brokers: numbers, ...zonesFact(brokers) };
+}
+
+export async function featuresOf(connection: Kafka.Connection, kafka: typeof Kafka) {
+  const { supportedFeatures: known = [], finalizedFeatures = [] } = await kafka.apiVersionsV3.api.async(
+    ...([connection, 'quorate', '1'] as const),
+  );
+  const held = known.flatMap(({ name, maxVersion }): [string, [number, number]][] => {
+    const used = finalizedFeatures.find((each) => each.name === name)?.maxVersionLevel ?? 0;
+    return used < maxVersion ? [[name, [used, maxVersion]]] : [];
+  });
+  return { known, held: Object.fromEntries(held) };
+}

@@ -1,0 +1,135 @@
+import { pbkdf2Sync, randomBytes } from 'node:crypto';
+import type * as Kafka from '@platformatic/kafka';
+import type { AccessKeeper } from '../../../members/steps/users.ts';
+import { app, type RightsChange, type UsersSaid } from '../users.ts';
+import { isRefusal } from './refusals.ts';
+
+/**
+ * Requests about users. Kafka tells nobody which password a user has. So each that Quorate has made has a right that never applies, since
+ * the host that it is for names the version of its password.
+ */
+
+export interface UserKeeper extends AccessKeeper {
+  read(): Promise<UsersSaid>;
+  changeRights(change: RightsChange): Promise<void>;
+}
+
+/** Runs this on a connection of its own. */
+type At = <Value>(
+  use: (connection: Kafka.Connection, kafka: typeof Kafka) => Promise<Value>,
+) => Promise<Value>;
+
+/** SCRAM-SHA-512, by its number in Kafka's protocol. */
+const mechanism = 2;
+const iterations = 8192;
+
+/** Where the password of a user is about to change. */
+const changing = 'changing';
+/** How a host begins that is none, and names a version. */
+const markStart = 'quorate:';
+const anyHost = '*';
+const principalOf = (name: string) => `User:${name}`;
+
+export function userKeeper(at: At): UserKeeper {
+  /** The right that names the version of a password. */
+  const mark = (kafka: typeof Kafka, name: string, version: string): Kafka.Acl => ({
+    ...{ resourceType: kafka.ResourceTypes.CLUSTER, resourceName: 'kafka-cluster' },
+    ...{ resourcePatternType: kafka.ResourcePatternTypes.LITERAL, principal: principalOf(name) },
+    ...{ host: `${markStart}${version}`, operation: kafka.AclOperations.DESCRIBE },
+    permissionType: kafka.AclPermissionTypes.ALLOW,
+  });
+  const all = (kafka: typeof Kafka, principal: string | null = null): Kafka.AclFilter => ({
+    ...{ resourceType: kafka.ResourceTypes.ANY, resourceName: null, principal, host: null },
+    ...{ resourcePatternType: kafka.ResourcePatternTypes.ANY, operation: kafka.AclOperations.ANY },
+    permissionType: kafka.AclPermissionTypes.ANY,
+  });
+  const present = async (connection: Kafka.Connection, kafka: typeof Kafka): Promise<Kafka.Acl[]> => {
+    const { resources } = await kafka.describeAclsV3.api.async(connection, all(kafka));
+    return resources.flatMap(({ acls, ...target }) => acls.map((each) => ({ ...target, ...each })));
+  };
+
+  return {
+    read: () =>
+      at(async (connection, kafka) => {
+        const found = await present(connection, kafka);
+        const marks = found.filter(isMark);
+        const versions = new Map(
+          [...Map.groupBy(marks, nameOf)].map(([name, some]) => [
+            name,
+            some.length === 1 ? (some[0]?.host.slice(markStart.length) ?? changing) : changing,
+          ]),
+        );
+        const { [app]: ofApp = null, ...users } = Object.fromEntries([...versions].sort());
+        const rights = found.filter((each) => each.host === anyHost && nameOf(each) in users);
+        return {
+          app: ofApp,
+          access: { users, databases: {} },
+          rights: rights.map((each) => rightOf(kafka, each)).sort(),
+        };
+      }),
+    keepUser: (name, password, version) =>
+      at(async (connection, kafka) => {
+        // Whoever goes on after a crash sees that it is to be done again.
+        await kafka.createAclsV3.api.async(connection, [mark(kafka, name, changing)]);
+        const salt = randomBytes(32);
+        const saltedPassword = pbkdf2Sync(password, salt, iterations, 64, 'sha512');
+        const credentials = { name, mechanism, iterations, salt, saltedPassword };
+        await kafka.alterUserScramCredentialsV0.api.async(connection, [], [credentials]);
+        await kafka.createAclsV3.api.async(connection, [mark(kafka, name, version)]);
+        const marks = (await present(connection, kafka)).filter(
+          (each) => isMark(each) && nameOf(each) === name && each.host !== `${markStart}${version}`,
+        );
+        await kafka.deleteAclsV3.api.async(connection, marks);
+      }),
+    // It has none.
+    keepDatabase: async () => undefined,
+    endUser: (name) =>
+      at(async (connection, kafka) => {
+        const ended = kafka.alterUserScramCredentialsV0.api.async(connection, [{ name, mechanism }], []);
+        await ended.catch((error: unknown) => {
+          if (!isRefusal(error, 'RESOURCE_NOT_FOUND')) throw error;
+        });
+        // Who is connected stays so, and may do nothing any more.
+        await kafka.deleteAclsV3.api.async(connection, [all(kafka, principalOf(name))]);
+      }),
+    changeRights: ({ given, taken }) =>
+      at(async (connection, kafka) => {
+        const acls = (rights: string[]) => rights.map((right) => aclOf(kafka, right));
+        if (given.length > 0) await kafka.createAclsV3.api.async(connection, acls(given));
+        if (taken.length > 0) await kafka.deleteAclsV3.api.async(connection, acls(taken));
+      }),
+  };
+}
+
+const nameOf = ({ principal }: Kafka.Acl): string => principal.replace(/^User:/, '');
+
+/** Whoever gives rights by hand may name hosts, too. */
+const isMark = ({ host }: Kafka.Acl): boolean => host.startsWith(markStart);
+
+type Words = Pick<
+  typeof Kafka,
+  'AclOperations' | 'AclPermissionTypes' | 'ResourceTypes' | 'ResourcePatternTypes'
+>;
+
+/** As in `UsersSaid`. */
+export const rightOf = (kafka: Words, each: Kafka.Acl): string =>
+  [
+    ...[nameOf(each), wordOf(kafka.AclPermissionTypes, each.permissionType)],
+    ...[wordOf(kafka.AclOperations, each.operation), wordOf(kafka.ResourceTypes, each.resourceType)],
+    ...[wordOf(kafka.ResourcePatternTypes, each.resourcePatternType), each.resourceName],
+  ].join(' ');
+
+export function aclOf(kafka: Words, right: string): Kafka.Acl {
+  const [name = '', permission, operation, type, pattern, ...rest] = right.split(' ');
+  return {
+    // Names of groups may have spaces.
+    ...{ resourceName: rest.join(' '), principal: principalOf(name), host: anyHost },
+    resourceType: kafka.ResourceTypes[type as 'TOPIC'],
+    resourcePatternType: kafka.ResourcePatternTypes[pattern as 'LITERAL'],
+    operation: kafka.AclOperations[operation as 'READ'],
+    permissionType: kafka.AclPermissionTypes[permission as 'ALLOW'],
+  };
+}
+
+const wordOf = (words: Record<string, number>, number: number): string =>
+  Object.entries(words).find(([, each]) => each === number)?.[0] ?? String(number);

@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { leastInSync } from './config.ts';
+import { type Partition, partitionsFact } from './facts.ts';
+import { nextMoves } from './reassignment.ts';
+import { votersFor } from './situations/scaling.ts';
+
+const partition = (topic: string, copies: number[], inSync: number[], leader = inSync[0]): Partition => ({
+  ...{ topic, index: 0, leader, copies, wanted: copies, inSync },
+});
+
+test('a partition whose copies are lost holds up no other one', () => {
+  const partitions = [partition('kept', [1, 2, 4], [1, 2]), partition('lost', [4], [], undefined)];
+  const fact = partitionsFact(partitions, [1, 2, 3], () => 2);
+  assert.deepEqual(fact.copies, { 1: 1, 2: 1, 4: 1 });
+  assert.deepEqual([fact.leaderless, fact.firstLeaderless, fact.moving], [1, 'lost-0', 0]);
+  const moves = nextMoves(partitions, [1, 2, 3]);
+  assert.deepEqual(
+    moves.map(({ topic, after }) => [topic, after]),
+    [['kept', [1, 2, 3]]],
+  );
+});
+
+test('as many controllers vote as survive the most losses', () => {
+  assert.deepEqual([1, 2, 3, 4, 5, 6, 50].map(votersFor), [1, 2, 3, 3, 5, 5, 5]);
+});
+
+test('all but one copy must be in sync, unless the spec says otherwise', () => {
+  assert.deepEqual(
+    [1, 2, 3, 9].map((members) => leastInSync(undefined, members)),
+    [1, 1, 2, 2],
+  );
+  assert.equal(leastInSync({ 'min.insync.replicas': 1 }, 3), 1);
+});

@@ -1,0 +1,14 @@
+import { marginOf } from '../../members/facts/serving.ts';
+import type { Margin } from '../../reconciler/contract.ts';
+import type { KafkaFacts } from './facts.ts';
+import { kafkaRules } from './rules.ts';
+
+/** Of the group that has the fewest members to spare: neither controllers nor brokers stand in for the others. Pure. */
+export function margin(facts: KafkaFacts): Margin | undefined {
+  const { pods } = facts;
+  if (!pods.ok) return undefined;
+  const margins = [...Map.groupBy(pods.value, ({ group }) => group).values()].flatMap(
+    (value) => marginOf(kafkaRules, { ...facts, pods: { ok: true, value } }) ?? [],
+  );
+  return margins.sort((a, b) => a.serving - a.needed - (b.serving - b.needed))[0];
+}

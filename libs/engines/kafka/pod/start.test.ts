@@ -1,0 +1,16 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { runInContainer } from '../../../members/testing/in-container.ts';
+import { jvmOptions } from './start.ts';
+
+const optionsWith = (env: object, cgroup = {}) => runInContainer(`${jvmOptions}\necho $options`, cgroup, env);
+
+test("the JVM gets G1, and without a memory limit the heap that Kafka's own script gives it", () => {
+  assert.equal(optionsWith({}), '-Xmx1G -XX:+UseG1GC');
+  assert.equal(optionsWith({}, { 'memory.max': String(2 ** 30) }), '-XX:+UseG1GC');
+});
+
+test('a heap or a collector from spec.pod.env is not contradicted', () => {
+  assert.equal(optionsWith({ KAFKA_HEAP_OPTS: '-Xms4G' }), '-XX:+UseG1GC -Xms4G');
+  assert.equal(optionsWith({ JAVA_TOOL_OPTIONS: '-XX:MaxRAMPercentage=50 -XX:+UseSerialGC' }), '');
+});

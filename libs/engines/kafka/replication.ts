@@ -1,0 +1,17 @@
+import type { Tie } from '../../reconciler/contract.ts';
+import { isCurrent, type KafkaSaid } from './facts.ts';
+
+/** The leader of the controllers tells how far each member is with what they agree on, and a broker how far it is with its partitions. */
+export function tie(_said: KafkaSaid, name: string, all: Record<string, KafkaSaid>): Tie {
+  const members = Object.entries(all)
+    .flatMap(([member, said]) => (said.ok ? [{ member, ...said.value }] : []))
+    .sort((one, other) => (other.quorum?.epoch ?? -1) - (one.quorum?.epoch ?? -1));
+  const [leader] = members;
+  if (!leader?.quorum) return {};
+  const { zones, partitions } = members.find(({ ofBrokers }) => ofBrokers)?.ofBrokers ?? {};
+  const number = Number(name.slice(name.lastIndexOf('-') + 1));
+  const group = zones?.[number];
+  if (name === leader.member) return { group };
+  const isInStep = isCurrent(leader.quorum, number) && partitions?.behind?.[number] === undefined;
+  return { group, follows: leader.member, lag: isInStep ? 'in step' : 'behind' };
+}

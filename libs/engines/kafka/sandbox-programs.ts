@@ -1,0 +1,22 @@
+import { join } from 'node:path';
+import type { Downloads, Servers } from '../../reconciler/sandbox-programs.ts';
+
+const folder = join(import.meta.dirname, 'sandbox');
+
+export const downloads: Downloads = {
+  lists: Object.fromEntries(
+    ['3.9.2', '4.4.0'].map((version) => [version, join(folder, `${version}.sha256`)]),
+  ),
+  // As in its own image.
+  folders: () => ({ '/opt/kafka/libs': '.', '/opt/kafka/bin': join(folder, 'bin') }),
+};
+
+export const servers: Servers = {
+  image: 'kafka',
+  repository: 'docker.io/apache',
+  packages: ['default-jre-headless'],
+  releases: {},
+  downloads,
+  versionCommand: ['java', '-version'],
+  scripts: [],
+};

@@ -1,0 +1,315 @@
+import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { Disk } from '../../../members/simulator/node.ts';
+import type { Connect, Voter } from '../client/client.ts';
+import { kafkaError } from '../errors.ts';
+import { isMoving, type KafkaSaid, nameOf, type Partition } from '../facts.ts';
+import type { Listener } from '../tls.ts';
+import { type TopicsFact, topicsAfter, topicsAmong } from '../topics.ts';
+import type { UsersSaid } from '../users.ts';
+import {
+  cancelMoves,
+  type Data,
+  dataOf,
+  diskFrom,
+  firstLevel,
+  type KnownVoter,
+  levelOf,
+  type Metadata,
+  type Server,
+} from './data.ts';
+import { saidBy } from './facts.ts';
+import { clientListeners, isBroker, isController, listIn, unheard } from './listeners.ts';
+import { usersLikeness } from './users.ts';
+
+/**
+ * Kafka in small, for simulated worlds: which controllers vote and who leads them, where partitions are, and what becomes of
+ * messages. Producers write all the time to every partition that takes it, and know what was confirmed.
+ */
+
+export interface KafkaLikeness extends FamiliarLikeness<KafkaSaid> {
+  connect: Connect;
+  /** Confirmed messages that a partition goes on without. */
+  violations: string[];
+  /** So many controllers vote, and these members have all copies of all partitions, in sync. */
+  isWhole(members: string[], voters: number): boolean;
+  /** A majority of the controllers and the latest copy of each partition are on volumes that stay; and so many members can take all. */
+  isRecoverable(members: number): boolean;
+  /** Where clients come to, by the names of the listeners. */
+  listeners(): string[];
+  users(): UsersSaid;
+  /** The log has no version, as if its first leader had been lost too soon. */
+  loseMetadataVersion(): void;
+  /** A partition takes messages, and would take none without this member. */
+  isNeeded(member: string): boolean;
+}
+
+const topics = ['a', 'b', 'c', 'd'];
+
+const namesOf = (listeners: Listener[]): string[] => listeners.map(({ name }) => name);
+
+/** `there`: topics of the spec, and users. What is written to them is no matter of this. */
+export function kafkaLikeness(
+  disks: () => Map<string, Disk> = () => new Map(),
+  there: { topics?: TopicsFact; users?: UsersSaid } = {},
+): KafkaLikeness {
+  let asked = there.topics ?? {};
+  const users = usersLikeness(there.users);
+  let servers: Server[] = [];
+  let leader: Server | undefined;
+  let given = 0;
+  const confirmed = new Map<string, Set<number>>();
+  const violations: string[] = [];
+
+  const up = () => servers.filter(({ process }) => process.frozenTicks === 0);
+  const byNumber = (number: number) => up().find(({ data }) => data.number === number);
+  const votersUp = (voters: Voter[]) =>
+    up().filter(({ data }) => voters.some(({ directory }) => directory === data.directory));
+  const isMajority = (voters: Voter[]) => votersUp(voters).length * 2 > voters.length;
+
+  function elect(): void {
+    const newest = up()
+      .flatMap(({ data }) => data.metadata ?? [])
+      .sort((a, b) => b.number - a.number)[0];
+    if (!newest || !isMajority(newest.voters)) {
+      leader = undefined;
+      return;
+    }
+    const candidates = votersUp(newest.voters);
+    if (leader && candidates.includes(leader)) return;
+    [leader] = candidates.sort((a, b) => (b.data.metadata?.number ?? 0) - (a.data.metadata?.number ?? 0));
+  }
+
+  /** What has changed reaches all that are there. */
+  function agree(change: (metadata: Metadata) => void): void {
+    const metadata = leader?.data.metadata;
+    if (!metadata) return;
+    change(metadata);
+    metadata.number += 1;
+    for (const server of up()) {
+      if (server !== leader) server.data.metadata = structuredClone(metadata);
+      server.serves = true;
+    }
+  }
+
+  function createTopics(metadata: Metadata): void {
+    if (metadata.partitions.length > 0 || votersUp(metadata.voters).length < metadata.voters.length) return;
+    const copies = up()
+      .filter(isBroker)
+      .map(({ data }) => data.number)
+      .sort((a, b) => a - b)
+      .slice(0, 3);
+    if (copies.length === 0) return;
+    metadata.least = Math.max(1, copies.length - 1);
+    metadata.partitions = topics.map((topic) => ({
+      ...{ topic, index: 0, leader: copies[0], copies, wanted: copies, inSync: copies },
+    }));
+  }
+
+  function lead(partition: Partition): void {
+    const present = partition.inSync.filter(byNumber);
+    // The last that were in sync stay so: nobody else has all messages.
+    if (present.length > 0) partition.inSync = present;
+    const before = partition.leader;
+    partition.leader = partition.copies.find((number) => present.includes(number));
+    if (partition.leader !== undefined && partition.leader !== before) judge(partition);
+  }
+
+  function judge(partition: Partition): void {
+    const name = nameOf(partition);
+    const has = byNumber(partition.leader ?? 0)?.data.logs[name] ?? [];
+    const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.logs[name] ?? []));
+    const all = confirmed.get(name) ?? new Set();
+    const missing = [...all].filter((message) => !has.includes(message));
+    // What no volume has any more is nobody's fault, and not to be found again.
+    for (const message of missing) all.delete(message);
+    const lost = missing.filter((message) => kept.has(message));
+    if (lost.length > 0)
+      violations.push(
+        `member ${partition.leader} leads ${name} without ${lost.join()}, which were confirmed`,
+      );
+  }
+
+  /** Each copy that is behind takes a moment. */
+  function copy(partition: Partition): void {
+    const name = nameOf(partition);
+    const from = byNumber(partition.leader ?? 0);
+    if (!from) return;
+    for (const number of partition.copies) {
+      const server = byNumber(number);
+      if (!server || partition.inSync.includes(number) || (given + number) % 3 > 0) continue;
+      server.data.logs[name] = [...(from.data.logs[name] ?? [])];
+      partition.inSync = [...partition.inSync, number];
+    }
+    if (!isMoving(partition) || !partition.wanted.every((number) => partition.inSync.includes(number)))
+      return;
+    for (const number of partition.copies)
+      if (!partition.wanted.includes(number)) delete byNumber(number)?.data.logs[name];
+    partition.copies = partition.wanted;
+    partition.inSync = partition.wanted;
+    lead(partition);
+  }
+
+  function write(partition: Partition, least: number): void {
+    if (partition.leader === undefined || partition.inSync.length < least) return;
+    const name = nameOf(partition);
+    for (const number of partition.inSync) {
+      const logs = byNumber(number)?.data.logs;
+      if (logs) logs[name] = [...(logs[name] ?? []), given];
+    }
+    confirmed.set(name, (confirmed.get(name) ?? new Set()).add(given));
+  }
+
+  function at(ip: string): Server {
+    const server = up().find(({ process }) => process.ip === ip);
+    if (!server?.serves || server.process.hiddenTicks > 0) throw kafkaError('KAFKA_UNREACHABLE', ip);
+    return server;
+  }
+
+  /** Nobody but a broker takes it, and only while a controller leads. */
+  async function tellBroker(ip: string, change: (metadata: Metadata) => void): Promise<void> {
+    if (!isBroker(at(ip))) throw kafkaError('KAFKA_UNREACHABLE', `${ip} is no broker`);
+    agree(change);
+  }
+
+  const limit = (ip: string, rate: number | undefined) =>
+    tellBroker(ip, (metadata) => {
+      metadata.rate = rate;
+    });
+
+  function changeVoters(change: (voters: KnownVoter[]) => KnownVoter[]): void {
+    const voters = change(leader?.data.metadata?.voters ?? []);
+    if (!isMajority(voters)) throw kafkaError('KAFKA_REFUSED', 'these would have no majority');
+    agree((metadata) => {
+      metadata.voters = voters;
+    });
+  }
+
+  return {
+    violations,
+    isWhole(members, voters) {
+      const metadata = leader?.data.metadata;
+      const isThere = (number: number) => members.includes(byNumber(number)?.process.name ?? '');
+      return (
+        metadata?.voters.length === voters &&
+        metadata.voters.every(({ number }) => isThere(number)) &&
+        metadata.partitions.every(
+          ({ copies, wanted, inSync }) => wanted.every(isThere) && inSync.length === copies.length,
+        )
+      );
+    },
+    isRecoverable(members) {
+      const kept = [...disks().values()].flatMap((disk) => dataOf(disk) ?? []);
+      const [newest] = kept.flatMap(({ metadata }) => metadata ?? []).sort((a, b) => b.number - a.number);
+      const isKept = ({ directory }: Voter) => kept.some((data) => data.directory === directory);
+      if (!newest || newest.voters.filter(isKept).length * 2 <= newest.voters.length) return false;
+      return newest.partitions.every(
+        ({ inSync, wanted }) =>
+          wanted.length <= members && inSync.some((number) => kept.some((data) => data.number === number)),
+      );
+    },
+    listeners: () => clientListeners(servers),
+    users: users.said,
+    loseMetadataVersion: () =>
+      agree((metadata) => {
+        metadata.features = 1;
+      }),
+    isNeeded(member) {
+      const number = up().find(({ process }) => process.name === member)?.data.number ?? 0;
+      const { partitions = [], least = 0 } = leader?.data.metadata ?? {};
+      return partitions.some(
+        ({ inSync, copies }) =>
+          inSync.includes(number) && inSync.length <= Math.min(least, copies.length - 1),
+      );
+    },
+    start(process) {
+      const [number = '', , , , founders = ''] = process.command.slice(4);
+      const listeners = listIn(process, 'controller.listener.names').slice(0, 1);
+      const voters = founders.split(',').flatMap((founder): KnownVoter[] => {
+        const [, id, directory] = /^(\d+)@.*:([^:]+)$/.exec(founder) ?? [];
+        return id && directory ? [{ number: Number(id), directory, listeners }] : [];
+      });
+      const features = levelOf(process);
+      if (leader?.data.metadata?.features === 1 && features > firstLevel) return 'Unknown metadata version';
+      process.disk['data'] ??= {
+        ...(voters.find((voter) => voter.number === Number(number)) ?? {
+          ...{ number: Number(number), directory: `${number}-${++given}` },
+        }),
+        ...(voters.length > 0 && {
+          metadata: { number: 0, voters, partitions: [], least: 1, features } satisfies Metadata,
+        }),
+        logs: {},
+      } satisfies Data;
+      // Of one that was observed: it goes on.
+      const { leads } = process.disk;
+      delete process.disk['leads'];
+      const server = { process, data: dataOf(process.disk) as Data, serves: leads !== undefined };
+      servers = [...servers.filter((each) => each.process.name !== process.name), server];
+      if (leads === true) leader = server;
+      return undefined;
+    },
+    isReady: (process) => servers.some((each) => each.process === process && each.serves),
+    tick(running) {
+      const names = new Set(running.map(({ name }) => name));
+      servers = servers.filter(({ process }) => names.has(process.name) || process.frozenTicks > 0);
+      violations.push(...unheard(up()));
+      elect();
+      given += 1;
+      agree((metadata) => {
+        createTopics(metadata);
+        for (const partition of metadata.partitions) {
+          lead(partition);
+          copy(partition);
+          write(partition, metadata.least);
+        }
+      });
+    },
+    diskOf: diskFrom,
+    connect: (ip) => ({
+      look: async () => saidBy(at(ip), at(ip) === leader, up()),
+      async addVoter({ number, directory }, listeners) {
+        const server = at(ip) && byNumber(number);
+        if (server && !isController(server)) violations.push(`broker ${number} gets a vote`);
+        changeVoters((voters) => [...voters, { number, directory, listeners: namesOf(listeners) }]);
+      },
+      async updateVoter({ number }, listeners) {
+        at(ip);
+        changeVoters((voters) =>
+          voters.map((each) => (each.number === number ? { ...each, listeners: namesOf(listeners) } : each)),
+        );
+      },
+      async removeVoter({ directory }) {
+        at(ip);
+        changeVoters((voters) => voters.filter((each) => each.directory !== directory));
+      },
+      partitions: async () => structuredClone(at(ip).data.metadata?.partitions ?? []),
+      async move(moves, bytesPerSecond) {
+        await limit(ip, bytesPerSecond);
+        agree(({ partitions }) => {
+          for (const { topic, before, after } of moves) {
+            const partition = partitions.find((each) => each.topic === topic);
+            if (!partition) continue;
+            if (up().some((each) => after.includes(each.data.number) && !isBroker(each)))
+              violations.push(`${topic} moves to a controller`);
+            if (!isMoving(partition)) partition.before = before;
+            partition.copies = [...after, ...partition.copies.filter((number) => !after.includes(number))];
+            partition.wanted = after;
+          }
+        });
+      },
+      cancelMoves: () => tellBroker(ip, cancelMoves),
+      topics: async (some) => at(ip) && topicsAmong(asked, some),
+      async changeTopics(change) {
+        asked = at(ip) && topicsAfter(asked, change);
+      },
+      users: users.keeperAt(() => at(ip).process),
+      endThrottle: () => limit(ip, undefined),
+      limit: (bytesPerSecond) => limit(ip, bytesPerSecond),
+      setLeastInSync: async () => undefined,
+      forget: async () => undefined,
+      raiseFeatures: () =>
+        tellBroker(ip, (metadata) => {
+          metadata.features = levelOf(at(ip).process);
+        }),
+    }),
+  };
+}

@@ -1,0 +1,38 @@
+import type { Process } from '../../../members/simulator/node.ts';
+import type { UserKeeper } from '../client/users.ts';
+import { kafkaError } from '../errors.ts';
+import { app, type UsersSaid } from '../users.ts';
+
+/** Users of simulated Kafka, as all members know them. */
+export function usersLikeness(
+  said: UsersSaid = { app: null, access: { users: {}, databases: {} }, rights: [] },
+) {
+  const isOf = (name: string) => (right: string) => right.startsWith(`${name} `);
+  return {
+    said: () => said,
+    keeperAt(find: () => Process): UserKeeper {
+      const asked = () => {
+        if (!find().command[2]?.includes('authorizer.class.name='))
+          throw kafkaError('KAFKA_REFUSED', 'SECURITY_DISABLED');
+        return said;
+      };
+      return {
+        read: async () => structuredClone(asked()),
+        async keepUser(name, _password, version) {
+          const { access } = asked();
+          if (name === app) said.app = version;
+          else access.users[name] = version;
+        },
+        keepDatabase: async () => undefined,
+        async endUser(name) {
+          const { access, rights } = asked();
+          delete access.users[name];
+          said.rights = rights.filter((right) => !isOf(name)(right));
+        },
+        async changeRights({ given, taken }) {
+          said.rights = [...asked().rights.filter((right) => !taken.includes(right)), ...given].sort();
+        },
+      };
+    },
+  };
+}

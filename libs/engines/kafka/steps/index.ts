@@ -1,0 +1,202 @@
+import type { Passwords } from '../../../members/auth/password.ts';
+import type { AccessChange } from '../../../members/auth/users.ts';
+import { takeConfig } from '../../../members/steps/config.ts';
+import { sharedSteps } from '../../../members/steps/table.ts';
+import { changeAccess } from '../../../members/steps/users.ts';
+import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
+import type { Connect, KafkaMember, Voter } from '../client/client.ts';
+import { isCurrent, type OverviewFact, whyNeeded } from '../facts.ts';
+import { nextMoves } from '../reassignment.ts';
+import { kafkaRules } from '../rules.ts';
+import type { Listener } from '../tls.ts';
+import type { TopicsChange } from '../topics.ts';
+import type { Place } from '../topology.ts';
+import { app, type RightsChange } from '../users.ts';
+
+/** Steps that all members take part in. Each asks the leader again before it changes anything. */
+
+export interface ChangeVoter extends Place {
+  voter: Voter;
+  /** Where the others find it. */
+  listeners: Listener[];
+}
+
+export interface MovePartitions extends Place {
+  /** The numbers of the members that are to have all partitions. */
+  members: number[];
+  bytesPerSecond: number;
+}
+
+export interface Limit extends Place {
+  bytesPerSecond: number;
+}
+
+export type ChangeTopics = Place & TopicsChange;
+
+export interface SetLeastInSync extends Place {
+  copies: number;
+}
+
+export interface RaiseFeatures extends Place {
+  gone: number[];
+}
+
+export interface SetPassword extends Place {
+  version: string;
+}
+
+export type ChangeRights = Place & RightsChange;
+
+/** What the leader must confirm right before a member is taken away: that it is not needed for a moment, or for good. */
+export interface Spared {
+  spared?: Place & { number: number; forGood: boolean };
+}
+
+const done: StepOutcome = { outcome: 'done' };
+const nothing = (detail: string): StepOutcome => ({ outcome: 'nothing', detail });
+const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
+
+/** How long all of a step may take, in milliseconds. */
+const timeoutMs = 15_000;
+
+export function kafkaSteps(
+  connect: Connect,
+  passwordsOf: (ip: string) => Passwords | undefined,
+): Record<string, StepAction> {
+  async function asLeader(
+    place: Place,
+    { signal }: Pick<ActContext, 'signal'>,
+    run: (
+      members: { leader: KafkaMember; broker: KafkaMember },
+      overview: OverviewFact,
+    ) => Promise<StepOutcome>,
+  ): Promise<StepOutcome> {
+    const patience = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
+    const leader = connect(place.ip, patience);
+    const broker = place.broker ? connect(place.broker.ip, patience) : leader;
+    const said = await leader.look();
+    const { quorum } = said;
+    if (!quorum) return moved('another controller leads by now');
+    const { ofBrokers } = place.broker ? await broker.look() : said;
+    if (!ofBrokers || (place.broker && !isCurrent(quorum, place.broker.number)))
+      return moved('the broker cannot tell of partitions any more');
+    return run({ leader, broker }, { ...quorum, ...ofBrokers });
+  }
+
+  const ofSpared =
+    (action: StepAction | undefined): StepAction =>
+    async ({ spared, ...args }: Spared, context) => {
+      const run = () => action?.(args, context) ?? Promise.resolve(moved('there is no such step'));
+      if (!spared) return run();
+      const { number, forGood } = spared;
+      return asLeader(spared, context, async ({ broker }, overview) => {
+        const why = forGood ? await whyKept(broker, overview, number) : whyNeeded(overview, number);
+        return why === undefined ? run() : moved(why);
+      });
+    };
+
+  const shared = sharedSteps(kafkaRules);
+  return {
+    /** What a running member takes is for its next start alone. */
+    takeConfig: takeConfig(async () => undefined),
+    ...Object.fromEntries(
+      ['setImage', 'deletePod', 'deleteClaim'].map((name) => [name, ofSpared(shared[name])]),
+    ),
+
+    addVoter: ({ voter, listeners, ...place }: ChangeVoter, context) =>
+      asLeader(place, context, async ({ leader }, { voters }) => {
+        if (voters.some(({ number }) => number === voter.number)) return nothing('it votes already');
+        await leader.addVoter(voter, listeners);
+        return done;
+      }),
+
+    updateVoter: ({ voter, listeners, ...place }: ChangeVoter, context) =>
+      asLeader(place, context, async ({ leader }, { epoch }) => {
+        await leader.updateVoter(voter, listeners, epoch);
+        return done;
+      }),
+
+    removeVoter: ({ voter, ...place }: ChangeVoter, context) =>
+      asLeader(place, context, async ({ leader }, { voters }) => {
+        if (!voters.some(({ directory }) => directory === voter.directory)) return nothing('it has no vote');
+        await leader.removeVoter(voter);
+        return done;
+      }),
+
+    movePartitions: ({ members, bytesPerSecond, ...place }: MovePartitions, context) =>
+      asLeader(place, context, async ({ broker }, { zones }) => {
+        const moves = nextMoves(await broker.partitions(), members, zones);
+        if (moves.length === 0) return nothing('all are where they are to be');
+        await broker.move(moves, bytesPerSecond);
+        return { outcome: 'done', detail: `${moves.length} partitions` };
+      }),
+
+    cancelMoves: (place: Place, context) =>
+      asLeader(place, context, async ({ broker }, { partitions }) => {
+        if (partitions.moving === 0) return nothing('nothing moves any more');
+        await broker.cancelMoves();
+        return done;
+      }),
+
+    limit: ({ bytesPerSecond, ...place }: Limit, context) =>
+      asLeader(place, context, async ({ broker }, { rate }) => {
+        if (rate === null) return moved('nothing moves any more');
+        await broker.limit(bytesPerSecond);
+        return done;
+      }),
+
+    setLeastInSync: ({ copies, ...place }: SetLeastInSync, context) =>
+      asLeader(place, context, async ({ broker }) => {
+        await broker.setLeastInSync(copies);
+        return done;
+      }),
+
+    changeTopics: ({ created, grown, configs, ...place }: ChangeTopics, context) =>
+      asLeader(place, context, async ({ broker }) => {
+        await broker.changeTopics({ created, grown, configs });
+        return done;
+      }),
+
+    setPassword: ({ version, ...place }: SetPassword, context) =>
+      asLeader(place, context, async ({ broker: { users } }) => {
+        const password = passwordsOf(place.ip)?.password;
+        if (password === undefined) return moved('the password is not known yet');
+        await users.keepUser(app, password, version);
+        return done;
+      }),
+
+    changeAccess: (args: Place & AccessChange, context) =>
+      asLeader(args, context, ({ broker: { users } }) =>
+        changeAccess(users, args, passwordsOf(args.ip)?.members ?? '', context),
+      ),
+
+    changeRights: ({ given, taken, ...place }: ChangeRights, context) =>
+      asLeader(place, context, async ({ broker: { users } }) => {
+        await users.changeRights({ given, taken });
+        return done;
+      }),
+
+    endThrottle: (place: Place, context) =>
+      asLeader(place, context, async ({ broker }) => {
+        await broker.endThrottle();
+        return done;
+      }),
+
+    raiseFeatures: ({ gone, ...place }: RaiseFeatures, context) =>
+      asLeader(place, context, async ({ leader, broker }) => {
+        await leader.forget(gone);
+        await broker.raiseFeatures(gone);
+        return done;
+      }),
+  };
+}
+
+async function whyKept(
+  broker: KafkaMember,
+  { voters }: OverviewFact,
+  number: number,
+): Promise<string | undefined> {
+  if (voters.some((voter) => voter.number === number)) return 'it votes';
+  const has = (await broker.partitions()).filter(({ copies }) => copies.includes(number));
+  return has.length > 0 ? `it has copies of ${has.length} partitions` : undefined;
+}

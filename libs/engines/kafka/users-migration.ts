@@ -1,0 +1,69 @@
+import { withoutPassword } from '../../members/auth/password.ts';
+import type { Template } from '../../members/rules.ts';
+import { isKnown } from '../../members/tls/modes.ts';
+import type { World as AnyWorld } from '../../members/world.ts';
+import { digest } from '../../reconciler/digest.ts';
+import type { KafkaFacts, KafkaSaid } from './facts.ts';
+import { tlsPorts } from './pod/start.ts';
+import type { KafkaSpec } from './resource.ts';
+import { type Taken, usersPort } from './users-listener.ts';
+
+/**
+ * How a cluster that runs gets users, and loses them again, while it serves. Members get the listener for users first, and take everybody.
+ * Then applications are told to come the other way. When they know, members restart again, and take no others.
+ */
+
+type World = AnyWorld<KafkaSpec, KafkaSaid> & { facts: KafkaFacts };
+
+const setting = 'spec.users';
+
+/** `undefined`: it knows of no users. */
+export const takenBy = ({ settings }: Pick<Template, 'settings'>): Taken | undefined =>
+  settings?.[setting] as Taken | undefined;
+
+/** Whom each member takes, as far as its pod says it. */
+const takenNow = ({ pods }: World): (Taken | undefined)[] =>
+  pods.flatMap(({ madeWith }) =>
+    madeWith
+      ? [(['users', 'everybody'] as const).find((each) => madeWith.parts[setting] === digest(each))]
+      : [],
+  );
+
+function nextTaken(world: World, present: (Taken | undefined)[]): Taken | undefined {
+  const { template, spec, notes, services } = world;
+  if (!template.tls?.members) return undefined;
+  const [wanted, opposite] = spec.users ? (['users', undefined] as const) : ([undefined, 'users'] as const);
+  // Those who come without TLS have no password.
+  if (wanted && !template.tls.members.isOnly) return 'everybody';
+  if (!notes?.formed || present.includes(wanted)) return present.includes(opposite) ? 'everybody' : wanted;
+  // While no member is there, the service tells whether clients could still come as before.
+  const isLeading = services.some(({ shape }) => shape.includes(`:${portBefore(spec)}>`));
+  if (present.length === 0) return isLeading ? 'everybody' : wanted;
+  // Whoever leaves TLS as well restarts for that anyway.
+  const isTime = !present.includes(opposite) && isKnown(world) && (wanted || spec.tls);
+  return isTime ? wanted : 'everybody';
+}
+
+const portBefore = ({ users }: KafkaSpec): number => (users ? tlsPorts.client : usersPort);
+
+/** Members need no password themselves: they come with their certificate. */
+export function withUsers<Where extends World>(world: Where): Where {
+  const { template, spec, facts } = world;
+  const { config, settings } = template;
+  const present = takenNow(world);
+  const taken = nextTaken(world, present);
+  const { access, password } = facts;
+  const hasPassword = access?.ok && password?.ok && access.value.app === password.value?.version;
+  const areReady = spec.users
+    ? hasPassword === true && !present.includes(undefined)
+    : !present.includes('users');
+  return {
+    ...world,
+    template: {
+      ...template,
+      ...(config && { config: { ...config, text: withoutPassword(config.text) } }),
+      ...(taken && { settings: { ...settings, [setting]: taken } }),
+      ...(taken === 'everybody' && { portBefore: { port: portBefore(spec), areReady } }),
+    },
+  };
+}

@@ -1,0 +1,80 @@
+import { existsSync } from 'node:fs';
+import { rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { messageOf } from '../../../errors/catalogue.ts';
+import { countLasting } from '../../../members/backup/counts.ts';
+import type { Access, Copy, Copying } from '../../../reconciler/backup.ts';
+import { connectMongodb, type MongodbMember } from '../client/client.ts';
+import { mongoError } from '../errors.ts';
+import type { MemberFact } from '../facts.ts';
+import { restoredFolder } from '../pod/start.ts';
+import { clientPort } from '../ports.ts';
+import { collectionsOf, dumpOf } from './dump.ts';
+
+/** How long a member may take to say how it is, in milliseconds. */
+const answerTimeoutMs = 5000;
+
+interface Server {
+  host: string;
+  said: MemberFact;
+}
+
+/** All documents of a secondary that has what was confirmed by now, and what was written while they were read. */
+export const copying: Copying = {
+  smallest: { members: 1 },
+  isUnpacked: true,
+
+  async copy(hosts, access) {
+    const asked = await Promise.allSettled(
+      hosts.map((host) => at(host, access, async (member) => ({ host, said: await member.look() }))),
+    );
+    const servers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+    const primary = servers.find(({ said }) => said.state === 'primary');
+    if (!primary) {
+      const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
+      throw mongoError('MONGODB_UNREACHABLE', ['no primary among those that answer', ...why].join('; '));
+    }
+    // Whoever has this has all that was confirmed before.
+    const reached = await at(primary.host, access, (member) => member.confirm());
+    const spare = servers.find(({ said }) => said.state === 'secondary' && said.isCurrent);
+    return copyOf(spare ?? primary, access, reached);
+  },
+
+  async copyOf(host, access) {
+    const said = await at(host, access, (member) => member.look());
+    return copyOf({ host, said }, access);
+  },
+
+  hasBegun: (folder) => existsSync(join(folder, 'db')),
+
+  /** The image of the member has made a database of it. */
+  async settle(folder) {
+    const [data, restored] = [join(folder, 'db'), join(folder, restoredFolder)];
+    if (!existsSync(data) && existsSync(restored)) await rename(restored, data);
+    for (const left of ['backup', restoredFolder])
+      await rm(join(folder, left), { recursive: true, force: true });
+  },
+};
+
+async function copyOf({ host }: Server, access: Access, reached?: unknown): Promise<Copy> {
+  const endpoint = `${host}:${clientPort}`;
+  const { version, parts } = await dumpOf(endpoint, access, reached);
+  const lasting = await countLasting(() => collectionsOf(endpoint, access));
+  return { version, from: host.split('.')[0] ?? host, parts, ...lasting };
+}
+
+async function at<Result>(
+  host: string,
+  { password, tls, signal }: Access,
+  run: (member: MongodbMember) => Promise<Result>,
+): Promise<Result> {
+  const member = connectMongodb(host, {
+    ...{ timeoutMs: answerTimeoutMs, signal, password },
+    tls: tls && { authority: tls.authority, name: host },
+  });
+  try {
+    return await run(member);
+  } finally {
+    member.close();
+  }
+}

@@ -1,0 +1,258 @@
+import type { Document } from 'mongodb';
+import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
+import type { MemberOptions, TrustedName } from '../../../members/auth/credentials.ts';
+import type { Connection } from '../../../members/define-engine.ts';
+import { addressOf } from '../../../members/names.ts';
+import type { AccessKeeper } from '../../../members/steps/users.ts';
+import { behindBy } from '../../../reconciler/lag.ts';
+import { mongoError } from '../errors.ts';
+import { type MemberFact, type MemberState, nameOf, type SetFact } from '../facts.ts';
+import { clientPort, setName } from '../ports.ts';
+import { driver } from './driver.ts';
+import { accessKeeper, accessOf, app, type KnownUser } from './users.ts';
+
+/** A member as the config of its replica set has it. */
+export interface SetMember {
+  id: number;
+  /** With its port. */
+  host: string;
+  votes: boolean;
+}
+
+/** What is asked of one member, and told to it. */
+export interface MongodbMember extends Connection<MemberFact>, AccessKeeper {
+  /** Makes it a replica set of its own, under that host and port. */
+  initiate(host: string): Promise<void>;
+  /**
+   * Changes who belongs to the replica set, unless `change` answers `undefined`; answers whether it has. It waits until most members
+   * know of it. `isForced`: also where most do not answer, and what only these have is given up.
+   */
+  reconfigure(
+    change: (members: SetMember[]) => SetMember[] | undefined,
+    isForced?: boolean,
+  ): Promise<boolean>;
+  /** Resolves when most members have all that was written before. Answers what one must have for that, in MongoDB's own terms. */
+  confirm(): Promise<unknown>;
+  /** Lets another member lead that has all that it has. */
+  handOver(): Promise<void>;
+  /** Has it elected, where most members agree: none of them may have more than it has. */
+  stepUp(): Promise<void>;
+  setFeatures(version: string): Promise<void>;
+  /** Lets it go on in another mode of TLS. */
+  setTls(mode: string): Promise<void>;
+  close(): void;
+}
+
+export const tlsOptions = (tls: TrustedName | undefined) =>
+  tls ? { tls: true, ca: tls.authority, servername: tls.name } : {};
+
+export type Connect = (ip: string, options: MemberOptions) => MongodbMember;
+
+/** With these a primary that falls silent has a successor within 5 s. Where its process has ended, nobody waits: see `electing`. */
+const settings = {
+  /** Members add up to 15 %. A primary that stands still for a second or two, as when its machine moves, goes on leading. */
+  electionTimeoutMillis: 3500,
+  /** The successor has all that most members confirmed. For the rest it asks all others, and would wait 10 s for the silent one. */
+  catchUpTimeoutMillis: 500,
+};
+
+/** So far behind the primary a member may be, in milliseconds. One that rests writes every ten seconds. */
+const lateMs = 20_000;
+
+/** MongoDB's numbers for what it refuses now and may take soon (src/mongo/base/error_codes.yml). */
+const busy = new Set([
+  ...[50, 64, 89, 91, 103, 109, 117, 189, 211, 262, 308, 10107, 11600, 11602, 13435, 13436, 17405],
+]);
+/** What it says where it was not elected, or cannot lead: it has no better word for that. */
+const failed = 125;
+const notInitialized = 94;
+const noConfig = 93;
+const unknownFeatures = 258;
+
+const authenticationFailed = 18;
+
+function codeOf(number: number | undefined) {
+  if (number === undefined) return 'MONGODB_UNREACHABLE';
+  if (number === authenticationFailed) return 'MONGODB_LOGIN_REFUSED';
+  return busy.has(number) ? 'MONGODB_BUSY' : 'MONGODB_REFUSED';
+}
+
+const states: Record<number, MemberState> = { 1: 'primary', 2: 'secondary', 10: 'apart' };
+
+interface Hello {
+  setName?: string;
+  primary?: string;
+}
+
+interface Config {
+  version: number;
+  term?: number;
+  members: { _id: number; host: string; votes: number; priority?: number }[];
+}
+
+interface Status {
+  myState: number;
+  tooStale?: boolean;
+  members: { self?: boolean; state: number; optimeDate: Date }[];
+}
+
+const clientsOf = (users: KnownUser[]) => ({
+  password: users.find(({ user }) => user === app)?.customData?.password ?? null,
+  access: accessOf(users),
+});
+
+export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', tls }) => {
+  const { MongoClient, MongoServerError } = driver();
+  const client = new MongoClient(`mongodb://${addressOf(ip, clientPort)}`, {
+    ...{ directConnection: true, appName: 'quorate', maxPoolSize: 1 },
+    ...{ serverSelectionTimeoutMS: timeoutMs, connectTimeoutMS: timeoutMs, socketTimeoutMS: timeoutMs },
+    ...{ auth: { username: '__system', password }, authSource: 'local', authMechanism: 'SCRAM-SHA-256' },
+    ...tlsOptions(tls),
+  });
+  const close = () => void client.close().catch(() => undefined);
+  signal.addEventListener('abort', close);
+
+  async function ask<Reply = Document>(command: Document, database = 'admin'): Promise<Reply> {
+    signal.throwIfAborted();
+    try {
+      return (await client.db(database).command(command)) as Reply;
+    } catch (error) {
+      signal.throwIfAborted();
+      const code = error instanceof MongoServerError ? Number(error.code) : undefined;
+      throw mongoError(codeOf(code), `${ip}: ${messageOf(error)}`, { code });
+    }
+  }
+
+  /** Its reply; or `instead`, where it refuses with this number. */
+  const unless = async <Reply, Instead = undefined>(
+    code: number,
+    reply: Promise<Reply>,
+    instead?: Instead,
+  ): Promise<Reply | Instead> => {
+    try {
+      return await reply;
+    } catch (error) {
+      if (error instanceof QuorateError && error.fields['code'] === code) return instead as Instead;
+      throw error;
+    }
+  };
+
+  /** Whoever was ever in a replica set has this log. */
+  async function hasLog(): Promise<boolean> {
+    const { cursor } = await ask<{ cursor: { firstBatch: object[] } }>(
+      { listCollections: 1, filter: { name: 'oplog.rs' }, nameOnly: true },
+      'local',
+    );
+    return cursor.firstBatch.length > 0;
+  }
+
+  const users = async () => (await ask<{ users: KnownUser[] }>({ usersInfo: 1 }, app)).users;
+
+  const member: MongodbMember = {
+    async look() {
+      const hello = await ask<Hello>({ hello: 1 });
+      const asked = unless(noConfig, ask<Status>({ replSetGetStatus: 1 }), 'apart' as const);
+      const found = await unless(notInitialized, asked, 'new' as const);
+      const status = typeof found === 'string' ? undefined : found;
+      const self = status?.members.find((each) => each.self);
+      if (!status || !self || !hello.setName) {
+        const state = found !== 'new' ? 'apart' : (await hasLog()) ? 'starting' : 'new';
+        return { ...{ state, isCurrent: false, primary: null, set: null, features: '' } };
+      }
+      const parameter = { getParameter: 1, featureCompatibilityVersion: 1 };
+      const features = await unless(
+        unknownFeatures,
+        ask<{ featureCompatibilityVersion: { version: string; targetVersion?: string } }>(parameter),
+      );
+      const { version = '', targetVersion } = features?.featureCompatibilityVersion ?? {};
+      const state = status.tooStale ? 'stale' : (states[status.myState] ?? 'syncing');
+      const leader = status.members.find((each) => each.state === 1);
+      const behindMs = leader ? leader.optimeDate.getTime() - self.optimeDate.getTime() : 0;
+      const behind = state === 'secondary' && behindMs >= lateMs && behindBy(behindMs / 1000, 'seconds');
+      const { config } = await ask<{ config: Config }>({ replSetGetConfig: 1 });
+      const namesOf = (isVoter: boolean) =>
+        config.members
+          .filter(({ votes }) => votes > 0 === isVoter)
+          .map(({ host }) => nameOf(host))
+          .sort();
+      const passive = config.members
+        .filter(({ votes, priority }) => votes > 0 && priority === 0)
+        .map(({ host }) => nameOf(host));
+      const set: SetFact = {
+        ...{ term: config.term ?? -1, version: config.version },
+        ...{ voters: namesOf(true), others: namesOf(false) },
+        ...(passive.length > 0 && { passive: passive.sort() }),
+      };
+      return {
+        ...{ state, set, features: targetVersion === undefined ? version : '' },
+        ...(targetVersion !== undefined && { nextFeatures: targetVersion }),
+        isCurrent: state === 'primary' || (state === 'secondary' && behindMs < lateMs),
+        ...(behind && { behind }),
+        primary: hello.primary === undefined ? null : nameOf(hello.primary),
+        ...(state === 'primary' && clientsOf(await users())),
+      };
+    },
+
+    async initiate(host) {
+      const members = [{ _id: Number(/-(\d+)\./.exec(host)?.[1]), host }];
+      await ask({ replSetInitiate: { _id: setName, members, settings } });
+    },
+
+    async reconfigure(change, isForced = false) {
+      const { config, commitmentStatus = false } = await ask<{ config: Config; commitmentStatus?: boolean }>({
+        ...{ replSetGetConfig: 1, ...(!isForced && { commitmentStatus: true }) },
+      });
+      const before = config.members.map(({ _id: id, host, votes }) => ({ id, host, votes: votes > 0 }));
+      const wanted = change(before);
+      if (!wanted) return false;
+      if (!commitmentStatus && !isForced)
+        throw mongoError('MONGODB_BUSY', 'most members have yet to learn of the last change');
+      const members = wanted.map(({ id, host, votes }) => {
+        const present = config.members.find(({ _id }) => _id === id);
+        // What else a person has set stays, e.g. tags.
+        if (present && present.votes > 0 === votes) return present;
+        return { ...present, _id: id, host, votes: Number(votes), priority: Number(votes) };
+      });
+      const changed = { ...config, version: config.version + 1, members };
+      await ask({
+        ...{ replSetReconfig: changed, maxTimeMS: timeoutMs / 2 },
+        ...(isForced && { force: true }),
+      });
+      return true;
+    },
+
+    async confirm() {
+      const writeConcern = { w: 'majority', wtimeout: timeoutMs / 2 };
+      const note = { appendOplogNote: 1, data: { by: 'quorate' }, writeConcern };
+      return (await ask<{ operationTime: unknown }>(note)).operationTime;
+    },
+
+    async handOver() {
+      await ask({ replSetStepDown: 60, secondaryCatchUpPeriodSecs: Math.floor(timeoutMs / 2000) });
+    },
+
+    async stepUp() {
+      const isDone = await unless(failed, ask({ replSetStepUp: 1 }));
+      if (!isDone) throw mongoError('MONGODB_BUSY', `${ip} was not elected`);
+    },
+
+    async setFeatures(version) {
+      const { versionArray } = await ask<{ versionArray: number[] }>({ buildInfo: 1 });
+      const confirm = (versionArray[0] ?? 0) >= 7 && { confirm: true };
+      await ask({ setFeatureCompatibilityVersion: version, ...confirm });
+    },
+
+    ...accessKeeper((command) => ask(command, app), users),
+
+    async setTls(mode) {
+      const { tlsMode } = await ask<{ tlsMode: string }>({ getParameter: 1, tlsMode: 1 });
+      if (tlsMode !== mode) await ask({ setParameter: 1, tlsMode: mode });
+    },
+
+    close() {
+      signal.removeEventListener('abort', close);
+      close();
+    },
+  };
+  return member;
+};

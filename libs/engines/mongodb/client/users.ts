@@ -1,0 +1,63 @@
+import type { Document } from 'mongodb';
+import type { AccessFact } from '../../../members/auth/users.ts';
+import type { AccessKeeper } from '../../../members/steps/users.ts';
+
+/**
+ * Users of MongoDB. All of them are in the database of applications, and have the version of their password in their `customData`. A
+ * database belongs to who may do everything in it, and is there as soon as somebody writes to it.
+ */
+
+/** The database of applications, and their user. */
+export const app = 'app';
+
+const ownerRole = 'dbOwner';
+
+export interface KnownUser {
+  user: string;
+  customData?: { password?: string };
+  roles: { role: string; db: string }[];
+}
+
+const owns = ({ roles }: KnownUser): string[] =>
+  roles.flatMap(({ role, db }) => (role === ownerRole && db !== app ? db : []));
+
+/** Those that Quorate has made. */
+const isKept = ({ customData }: KnownUser): boolean => customData?.password !== undefined;
+
+export function accessOf(known: KnownUser[]): AccessFact {
+  const kept = known.filter(isKept);
+  return {
+    users: Object.fromEntries(
+      kept.filter(({ user }) => user !== app).map((each) => [each.user, each.customData?.password ?? '']),
+    ),
+    databases: Object.fromEntries(kept.flatMap((each) => owns(each).map((name) => [name, each.user]))),
+  };
+}
+
+/** `ask` runs a command in the database of applications. */
+export function accessKeeper(
+  ask: (command: Document) => Promise<unknown>,
+  users: () => Promise<KnownUser[]>,
+): AccessKeeper {
+  return {
+    async keepUser(name, password, version) {
+      const user = { pwd: password, customData: { password: version } };
+      const isThere = (await users()).some((each) => each.user === name);
+      if (isThere) await ask({ updateUser: name, ...user });
+      else
+        await ask({ createUser: name, ...user, roles: name === app ? [{ role: ownerRole, db: app }] : [] });
+    },
+
+    async keepDatabase(name, owner) {
+      const roles = [{ role: ownerRole, db: name }];
+      await ask({ grantRolesToUser: owner, roles });
+      for (const each of await users())
+        if (isKept(each) && each.user !== owner && owns(each).includes(name))
+          await ask({ revokeRolesFromUser: each.user, roles });
+    },
+
+    async endUser(name) {
+      await ask({ dropUser: name });
+    },
+  };
+}

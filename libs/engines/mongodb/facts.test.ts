@@ -1,0 +1,58 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { configText } from './config.ts';
+import { canRun, isNewer, wantedFeatures } from './facts.ts';
+import { mongodbSpec } from './resource.ts';
+
+test('a version runs with data of its own major version, and of the one before', () => {
+  const can = ['8.0.23 8.0', '8.0.23 7.0', '8.2.1 8.0', '8.2.1 8.2', '7.0.34 6.0', '5.0.4 4.4', '4.4.2 4.4'];
+  const cannot = [
+    '8.0.23 6.0',
+    '8.0.23 8.2',
+    '8.2.1 7.0',
+    '7.0.34 8.0',
+    '5.0.4 4.2',
+    '6.0.16 4.4',
+    '4.4.2 5.0',
+    '4.4.2 4.0',
+  ];
+  const runs = (text: string) => canRun(...(text.split(' ') as [string, string]));
+  assert.deepEqual([...can, ...cannot].filter(runs), can);
+});
+
+test('the oldest version is 4.4.2', () => {
+  const versions = ['4.2.15', '4.4.1', '4.4.2', '4.4.29-focal', '5.0.3', '10.0.0'];
+  const taken = versions.filter((version) => mongodbSpec.safeParse({ version }).success);
+  assert.deepEqual(taken, versions.slice(2));
+});
+
+test('features are raised with the version, and taken back only on the word of a person', () => {
+  assert.equal(wantedFeatures('8.0.23', '7.0', undefined), '8.0');
+  assert.equal(wantedFeatures('8.0.23', '7.0', '7.0'), '7.0');
+  assert.equal(wantedFeatures('7.0.34', '8.0', undefined), '8.0');
+  assert.equal(wantedFeatures('8.0.23', '8.0', '7.0'), '7.0');
+});
+
+test('of two configs that of the later term is newer; one that was forced has none', () => {
+  const set = (term: number, version: number) => ({ term, version, voters: [], others: [] });
+  assert.equal(isNewer(set(2, 1), set(1, 9)), true);
+  assert.equal(isNewer(set(-1, 100_005), set(7, 5)), true);
+  assert.equal(isNewer(set(7, 5), set(-1, 100_005)), false);
+});
+
+test('settings are those of mongod.conf, but for what Quorate sets itself', () => {
+  const problems = (config: object) =>
+    mongodbSpec.safeParse({ config }).error?.issues.map(({ path }) => path.join('/')) ?? [];
+  assert.deepEqual(problems({ storage: { wiredTiger: { engineConfig: { cacheSizeGB: 2 } } } }), []);
+  assert.deepEqual(problems({ storage: { dbPath: '/data' }, 'net.port': 1 }), [
+    'config/storage/dbPath',
+    'config/net.port',
+  ]);
+  assert.deepEqual(problems({ security: { ldap: { bind: { queryPassword: 'x' } } } }), [
+    'config/security/ldap/bind/queryPassword',
+  ]);
+  assert.equal(
+    configText({ setParameter: { logLevel: 1 } }),
+    '{"setParameter":{"logLevel":1,"shutdownTimeoutMillisForSignaledShutdown":1000,"watchdogPeriodSeconds":60}}\n',
+  );
+});

@@ -1,0 +1,319 @@
+import type { AccessFact } from '../../../members/auth/users.ts';
+import { memberNumber } from '../../../members/names.ts';
+import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { Disk, Process } from '../../../members/simulator/node.ts';
+import { minorOf } from '../../../members/spec/versions.ts';
+import type { Connect, MongodbMember } from '../client/client.ts';
+import { mongoError } from '../errors.ts';
+import { canRun, isNewer, type MemberFact, type MongodbSaid, nameOf } from '../facts.ts';
+import { type Config, type Data, dataFrom, dataOf, emptyData } from './data.ts';
+
+/**
+ * MongoDB in small, for simulated worlds: who belongs to the replica set, who leads, and what becomes of writes. Clients write all
+ * the time to every member that takes it, and know what was confirmed.
+ */
+
+interface Server {
+  process: Process;
+  data: Data;
+  isPrimary: boolean;
+  /** It did not find its own host when it started. */
+  isApart?: boolean;
+  /** For how many ticks it has heard of nobody who leads. */
+  ticksAlone: number;
+}
+
+/** So long members wait for the one that led before they elect another one. */
+const patienceTicks = 6;
+
+export interface MongodbLikeness extends FamiliarLikeness<MongodbSaid> {
+  connect: Connect;
+  /** Confirmed writes that a member lacks which confirms others, and votes of members without data. */
+  violations(): string[];
+  /** All have started again before DNS knew their hosts. */
+  startWithoutNames(): void;
+  /** One of those that follow was away for too long. */
+  makeStale(pick: number): void;
+  /** One member leads, and so many have all that it has. */
+  isWhole(members: number): boolean;
+  /** Whether this is true of who leads. */
+  hasAccess(is: (access: AccessFact) => boolean): boolean;
+}
+
+const versionOf = ({ image }: Process): string => image.split(':').at(-1) ?? '';
+
+export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()): MongodbLikeness {
+  const servers = new Map<string, Server>();
+  const confirmed = new Set<number>();
+  const violations: string[] = [];
+  let given = 0;
+
+  const up = () => [...servers.values()].filter(({ process }) => process.frozenTicks === 0);
+  const selfIn = ({ process, data, isApart }: Server) =>
+    isApart ? undefined : data.config?.members.find((member) => nameOf(member.host) === process.name);
+  const votersOf = ({ members }: Config) => members.filter(({ votes }) => votes);
+  /** Of those that vote in this config, the ones that run. */
+  const votersUp = (config: Config) =>
+    up().filter(
+      ({ process, isApart }) =>
+        !isApart && votersOf(config).some((member) => nameOf(member.host) === process.name),
+    );
+  const isMajority = (some: unknown[], config: Config) => some.length * 2 > votersOf(config).length;
+
+  /** Whoever runs learns of a newer config from those that belong to it, and that it is in one. */
+  function learn(): void {
+    for (const server of up()) {
+      const { config } = server.data;
+      if (!config || server.isApart) continue;
+      const names = config.members.map(({ host }) => nameOf(host));
+      if (selfIn(server))
+        for (const other of up()) if (names.includes(other.process.name)) delete other.isApart;
+      // Also those that were in it before, and do not know yet that they are not any more.
+      for (const other of up()) {
+        const knows = other.data.config?.members.map(({ host }) => nameOf(host)) ?? [];
+        const isHeard =
+          names.includes(other.process.name) ||
+          (knows.length > 0 && names.some((name) => knows.includes(name)));
+        if (isHeard && (!other.data.config || isNewer(config as never, other.data.config as never)))
+          other.data.config = structuredClone(config);
+      }
+    }
+  }
+
+  const isBehind = ({ data }: Server, other: Server): boolean =>
+    data.writtenIn < other.data.writtenIn ||
+    (data.writtenIn === other.data.writtenIn && data.writes.length < other.data.writes.length);
+
+  /** Whether it leads from now on: most of those that vote agree, none of whom has more than it has. */
+  function stand(candidate: Server): boolean {
+    const { config, votedIn } = candidate.data;
+    const self = selfIn(candidate);
+    if (!config || !self?.votes || votedIn < 0 || candidate.data.isStale) return false;
+    const voters = votersUp(config);
+    const term = Math.max(...voters.map(({ data }) => data.votedIn), config.term) + 1;
+    const votes = voters.filter((each) => !isBehind(candidate, each));
+    if (!isMajority(votes, config)) return false;
+    for (const { data } of votes) data.votedIn = term;
+    for (const each of voters) each.isPrimary = each === candidate;
+    candidate.data.config = { ...config, term };
+    return true;
+  }
+
+  function elect(): void {
+    for (const server of up()) {
+      const { config } = server.data;
+      const isLed = config && selfIn(server) && isMajority(votersUp(config), config);
+      if (server.isPrimary && !isLed) server.isPrimary = false;
+    }
+    const isLed = ({ data: { config } }: Server) => config && votersUp(config).some((each) => each.isPrimary);
+    for (const server of up()) server.ticksAlone = isLed(server) ? 0 : server.ticksAlone + 1;
+    for (const candidate of up())
+      if (candidate.ticksAlone > patienceTicks && !isLed(candidate)) stand(candidate);
+  }
+
+  const leaderOf = (server: Server): Server | undefined =>
+    up()
+      .filter(
+        ({ isPrimary, data }) =>
+          isPrimary && data.config?.members.some((each) => nameOf(each.host) === server.process.name),
+      )
+      .sort((a, b) => (b.data.config?.term ?? 0) - (a.data.config?.term ?? 0))[0];
+
+  function copy(): void {
+    for (const server of up()) {
+      const leader = leaderOf(server);
+      if (!leader?.data.config || leader === server || !selfIn(server) || server.data.isStale) continue;
+      server.isPrimary = false;
+      // Now and then one of them is behind.
+      const behind = (given + server.process.name.length + up().indexOf(server)) % 3 === 0 ? 1 : 0;
+      const { writes, writtenIn, features, password, access } = structuredClone(leader.data);
+      const isBeginning = server.data.writes.every((write, index) => write === writes[index]);
+      const length = Math.max(isBeginning ? server.data.writes.length : 0, writes.length - behind);
+      Object.assign(server.data, { writes: writes.slice(0, length), writtenIn, features, password, access });
+      const entry = leader.data.config.members.find((each) => nameOf(each.host) === server.process.name);
+      if (!entry?.isNew) continue;
+      delete entry.isNew;
+      leader.data.config.version += 1;
+    }
+  }
+
+  function write(): void {
+    for (const primary of up().filter(({ isPrimary }) => isPrimary)) {
+      const { data, process } = primary;
+      const { config } = data;
+      if (!config) continue;
+      data.writes.push(++given);
+      data.writtenIn = config.term;
+      copy();
+      const has = (index: number) =>
+        votersUp(config).filter((each) => each.data.writes[index] === data.writes[index]);
+      const before = confirmed.size;
+      data.writes.forEach((number, index) => {
+        if (isMajority(has(index), config)) confirmed.add(number);
+      });
+      if (confirmed.size > before) judge(process.name, data);
+    }
+  }
+
+  function judge(name: string, { writes }: Data): void {
+    const has = new Set(writes);
+    const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.writes ?? []));
+    const missing = [...confirmed].filter((number) => !has.has(number));
+    // What no volume has any more is nobody's fault, and not to be found again.
+    for (const number of missing) confirmed.delete(number);
+    const lost = missing.filter((number) => kept.has(number));
+    if (lost.length > 0)
+      violations.push(`${name} confirms writes without the confirmed ones ${lost.join(', ')}`);
+  }
+
+  function factOf(server: Server): MemberFact {
+    const { data, isPrimary } = server;
+    const { config, features, password } = data;
+    const self = selfIn(server);
+    if (!config || !self) {
+      const state = config ? 'apart' : 'new';
+      return { ...{ state, isCurrent: false, primary: null, set: null, features: '' } };
+    }
+    const voters = votersOf(config)
+      .map(({ host }) => nameOf(host))
+      .sort();
+    const state = isPrimary ? 'primary' : data.isStale ? 'stale' : self.isNew ? 'syncing' : 'secondary';
+    return {
+      ...{ state, isCurrent: state === 'primary' || state === 'secondary', features },
+      primary: leaderOf(server)?.process.name ?? null,
+      set: {
+        ...{ term: config.term, version: config.version, voters },
+        others: config.members
+          .map(({ host }) => nameOf(host))
+          .filter((name) => !voters.includes(name))
+          .sort(),
+      },
+      ...(isPrimary && { password, access: structuredClone(data.access) }),
+    };
+  }
+
+  const connect: Connect = (ip): MongodbMember => {
+    async function at(): Promise<Server> {
+      const server = up().find(({ process }) => process.ip === ip && process.hiddenTicks === 0);
+      if (!server) throw mongoError('MONGODB_UNREACHABLE', ip);
+      return server;
+    }
+    async function atPrimary(): Promise<Server & { data: { config: Config } }> {
+      const server = await at();
+      if (!server.isPrimary || !server.data.config) throw mongoError('MONGODB_BUSY', `${ip} does not lead`);
+      return server as Server & { data: { config: Config } };
+    }
+    return {
+      look: async () => factOf(await at()),
+      async initiate(host) {
+        const { data } = await at();
+        const id = memberNumber('', host) ?? 1;
+        data.config = { term: 0, version: 1, members: [{ id, host, votes: true }] };
+        data.features = minorOf(versionOf((await at()).process));
+      },
+      async reconfigure(change, isForced = false) {
+        const { data } = isForced ? await at() : await atPrimary();
+        const config = data.config;
+        if (!config) throw mongoError('MONGODB_REFUSED', 'it is in no replica set');
+        const wanted = change(config.members.map(({ isNew: _isNew, ...member }) => member));
+        if (!wanted) return false;
+        const members = wanted.map((member) => {
+          const before = config.members.find(({ host }) => host === member.host);
+          const isNew = !before || before.isNew;
+          if (isNew && member.votes) violations.push(`${nameOf(member.host)} votes before it has the data`);
+          return { ...member, ...(isNew && { isNew }) };
+        });
+        data.config = {
+          ...{ members, term: isForced ? -1 : config.term },
+          version: config.version + (isForced ? 100_000 : 1),
+        };
+        return true;
+      },
+      async confirm() {
+        const { data } = await atPrimary();
+        copy();
+        const { config, writes } = data;
+        const whole = votersUp(config).filter((each) => each.data.writes.length === writes.length);
+        if (!isMajority(whole, config)) throw mongoError('MONGODB_BUSY', 'most have yet to get its writes');
+      },
+      async handOver() {
+        const server = await atPrimary();
+        const heir = votersUp(server.data.config).find((each) => each !== server && !isBehind(each, server));
+        if (!heir) throw mongoError('MONGODB_BUSY', 'nobody has all that it has');
+        const { config } = server.data;
+        Object.assign(server, { isPrimary: false });
+        heir.data.votedIn = Math.max(heir.data.votedIn, config.term) + 1;
+        heir.data.config = { ...structuredClone(config), term: heir.data.votedIn };
+        heir.isPrimary = true;
+      },
+      async stepUp() {
+        if (!stand(await at())) throw mongoError('MONGODB_BUSY', `${ip} was not elected`);
+      },
+      async setFeatures(version) {
+        (await atPrimary()).data.features = version;
+      },
+      async keepUser(name, _password, version) {
+        const { data } = await atPrimary();
+        if (name === 'app') data.password = version;
+        else data.access.users[name] = version;
+      },
+      async keepDatabase(name, owner) {
+        (await atPrimary()).data.access.databases[name] = owner;
+      },
+      async endUser(name) {
+        delete (await atPrimary()).data.access.users[name];
+      },
+      async setTls() {
+        await at();
+      },
+      close: () => undefined,
+    };
+  };
+
+  return {
+    connect,
+    violations: () => violations,
+    hasAccess: (is) => up().some(({ isPrimary, data }) => isPrimary && is(data.access)),
+    startWithoutNames() {
+      for (const server of up())
+        if (server.data.config) Object.assign(server, { isApart: true, isPrimary: false });
+    },
+    makeStale(pick) {
+      const followers = up().filter((server) => selfIn(server)?.isNew === undefined && !server.isPrimary);
+      const server = followers[pick % Math.max(1, followers.length)];
+      if (server && leaderOf(server)) server.data.isStale = true;
+    },
+    isWhole(members) {
+      const [primary, ...others] = up().filter(({ isPrimary }) => isPrimary);
+      return (
+        primary !== undefined &&
+        others.length === 0 &&
+        votersOf(primary.data.config as Config).length === members
+      );
+    },
+    start(process) {
+      const { name, disk } = process;
+      disk['data'] ??= emptyData();
+      const data = disk['data'] as Data;
+      if (data.features !== '' && !canRun(versionOf(process), data.features))
+        return `the data has the features of ${data.features}`;
+      servers.set(name, { process, data, isPrimary: disk['isPrimary'] === true, ticksAlone: 0 });
+      delete disk['isPrimary'];
+      return undefined;
+    },
+    diskOf(name, answers) {
+      const said = answers[name];
+      if (!said?.ok) return undefined;
+      return { data: dataFrom(said.value), isPrimary: said.value.state === 'primary' };
+    },
+    isReady: ({ name }) => servers.has(name),
+    tick(running) {
+      for (const [name, { process }] of servers)
+        if (!running.includes(process) && process.frozenTicks === 0) servers.delete(name);
+      learn();
+      elect();
+      copy();
+      write();
+    },
+  };
+}

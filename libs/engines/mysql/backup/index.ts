@@ -1,0 +1,123 @@
+import { existsSync } from 'node:fs';
+import { rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { messageOf } from '../../../errors/catalogue.ts';
+import { countLasting } from '../../../members/backup/counts.ts';
+import type { Access, Copy, Copying } from '../../../reconciler/backup.ts';
+import { connectMysql } from '../client/client.ts';
+import { openSession, sessionWith } from '../client/session.ts';
+import { mysqlError } from '../errors.ts';
+import { isServing, type ServerFact } from '../facts.ts';
+import { dumpName, restoredFolder } from '../pod/start.ts';
+import { log, presentFile } from './binlog.ts';
+import { checkDump, dumpAll, dumpDatabases, dumpingProgram, loadDatabases } from './dump.ts';
+import { tablesOf } from './tables.ts';
+
+/** How long a server may take to say how it is, in milliseconds. */
+const answerTimeoutMs = 5000;
+
+/** How long a replica may take to get what was confirmed by now, in milliseconds. Then the primary is copied itself. */
+const catchUpMs = 10_000;
+
+const fileName = 'databases.sql.gz';
+
+interface Server {
+  host: string;
+  said: ServerFact;
+}
+
+/** All data of a replica that has what was confirmed by now, as SQL; or of the primary, where there is none. */
+export const copying: Copying = {
+  program: dumpingProgram,
+  smallest: { members: 1 },
+  isUnpacked: true,
+
+  async copy(hosts, access) {
+    const { primary, replicas } = await servingOf(hosts, access);
+    const logFile = await fileAt(primary.host, access);
+    return { ...(await copyOf((await caughtUp(replicas, access)) ?? primary, access)), ...logFile };
+  },
+
+  file: { name: fileName, check: checkDump },
+
+  databases: {
+    async copy(hosts, names, access) {
+      const { primary, replicas } = await servingOf(hosts, access);
+      const server = (await caughtUp(replicas, access)) ?? primary;
+      const { databases = [] } = await tablesOf(server.host, access);
+      const unknown = names.filter((name) => !databases.includes(name));
+      if (unknown.length > 0) throw mysqlError('MYSQL_REFUSED', `there is no database ${unknown.join(', ')}`);
+      const open = () => dumpDatabases(server.host, names, access);
+      return { ...originOf(server), parts: [{ name: fileName, open }] };
+    },
+    load: loadDatabases,
+  },
+
+  log,
+
+  copyOf: async (host, access) => copyOf(await serverAt(host, access), access),
+
+  hasBegun: (folder) => existsSync(join(folder, 'db')),
+
+  /** The image of the member has made a database of it. */
+  async settle(folder) {
+    const [data, restored] = [join(folder, 'db'), join(folder, restoredFolder)];
+    if (!existsSync(data) && existsSync(restored)) await rename(restored, data);
+    for (const left of ['backup', restoredFolder])
+      await rm(join(folder, left), { recursive: true, force: true });
+  },
+};
+
+const originOf = ({ host, said }: Server) => ({ version: said.version, from: host.split('.')[0] ?? host });
+
+const copyOf = async (server: Server, access: Access): Promise<Copy> => ({
+  ...originOf(server),
+  parts: [{ name: dumpName, open: () => dumpAll(server.host, access) }],
+  ...(await countLasting(() => tablesOf(server.host, access))),
+});
+
+async function servingOf(hosts: string[], access: Access): Promise<{ primary: Server; replicas: Server[] }> {
+  const asked = await Promise.allSettled(hosts.map((host) => serverAt(host, access)));
+  const servers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+  const serving = servers.filter(({ said }) => isServing(said));
+  const primary = serving.find(({ said }) => said.isPrimary);
+  if (primary) return { primary, replicas: serving.filter((server) => server !== primary) };
+  const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
+  throw mysqlError('MYSQL_UNREACHABLE', ['no primary among those that answer', ...why].join('; '));
+}
+
+async function caughtUp(replicas: Server[], access: Access): Promise<Server | undefined> {
+  for (const replica of replicas) if (await catchesUp(replica.host, access)) return replica;
+  return undefined;
+}
+
+async function serverAt(host: string, { password, signal }: Access): Promise<Server> {
+  const server = connectMysql(host, { timeoutMs: answerTimeoutMs, signal, password });
+  return { host, said: await server.look().finally(() => server.close()) };
+}
+
+/** Whether it has all in time that was confirmed before: a read of this consistency waits for that. */
+async function catchesUp(host: string, { password }: Access): Promise<boolean> {
+  const session = await openSession(sessionWith({ host, password })).catch(() => undefined);
+  if (!session) return false;
+  try {
+    await session.query("SET SESSION group_replication_consistency = 'BEFORE'");
+    await session.query({ sql: 'SELECT COUNT(*) FROM mysql.user', timeout: catchUpMs });
+    return true;
+  } catch {
+    return false;
+  } finally {
+    session.destroy();
+  }
+}
+
+/** Whoever has seen its name there has all that is in files before it. */
+async function fileAt(host: string, { password }: Access): Promise<Pick<Copy, 'logFile'>> {
+  const session = await openSession(sessionWith({ host, password }));
+  try {
+    const logFile = await presentFile(session);
+    return logFile === undefined ? {} : { logFile };
+  } finally {
+    session.destroy();
+  }
+}

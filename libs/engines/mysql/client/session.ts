@@ -1,0 +1,44 @@
+import type { ConnectionOptions, Connection as Session } from 'mysql2/promise';
+import { adminPort, clientPort, membersUser } from '../pod/start.ts';
+import { createConnection } from './driver.ts';
+
+/** How Quorate connects to a server, and what the numbers of its errors mean. */
+
+const tooManyConnections = 1040;
+
+/** Of MySQL's number for an error; what the connection says has none, or a negative one. */
+export function codeOf(number = 0) {
+  // All that START and STOP GROUP_REPLICATION may say, e.g. that another one of them is under way.
+  if ((number >= 3092 && number <= 3097) || number === 3663) return 'MYSQL_NOT_MOVED';
+  // A wrong password, an unknown account (1524 by chance), an expired or a locked one.
+  if ([1045, 1130, 1524, 1820, 1862, 3118].includes(number)) return 'MYSQL_LOGIN_REFUSED';
+  if (number === tooManyConnections) return 'MYSQL_TOO_BUSY';
+  // 1053: it is ending.
+  return number > 1000 && number !== 1053 ? 'MYSQL_REFUSED' : 'MYSQL_UNREACHABLE';
+}
+
+interface SessionWith {
+  host: string;
+  user?: string;
+  password: string | undefined;
+  timeoutMs?: number;
+}
+
+export const sessionWith = ({
+  host,
+  user = membersUser,
+  password = '',
+  timeoutMs = 5000,
+}: SessionWith): ConnectionOptions => ({
+  ...{ host, port: clientPort, user, password, connectTimeout: timeoutMs },
+  // Members make their own certificates, unless they are given some.
+  ssl: { rejectUnauthorized: false },
+});
+
+/** The administrative port has no limit on connections. Pods of earlier releases lack it. */
+export const openSession = (options: ConnectionOptions): Promise<Session> =>
+  createConnection(options).catch((error: { errno?: number }) =>
+    error.errno === tooManyConnections
+      ? createConnection({ ...options, port: adminPort }).catch(() => Promise.reject(error))
+      : Promise.reject(error),
+  );

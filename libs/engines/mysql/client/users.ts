@@ -1,0 +1,54 @@
+import type { AccessKeeper } from '../../../members/steps/users.ts';
+import { membersUser } from '../pod/start.ts';
+
+/**
+ * Users and databases of MySQL. What it was told last of each is an attribute of a user, which MySQL itself does not look at: the version
+ * of its password one of the user's own, and the owners of all databases one of the user of members.
+ */
+
+const isKept = "JSON_CONTAINS_PATH(attribute, 'one', '$.quorate')";
+const placeOf = (database: string) => `CONCAT('$.databases.', JSON_QUOTE(${database}))`;
+
+export const keptUsers = `(SELECT JSON_OBJECTAGG(user, JSON_VALUE(attribute, '$.quorate'))
+  FROM information_schema.user_attributes WHERE ${isKept})`;
+export const keptDatabases = `(SELECT JSON_OBJECTAGG(schema_name, JSON_UNQUOTE(JSON_EXTRACT(attribute, ${placeOf('schema_name')})))
+  FROM information_schema.user_attributes JOIN information_schema.schemata
+  ON JSON_CONTAINS_PATH(attribute, 'one', ${placeOf('schema_name')}) WHERE user = '${membersUser}')`;
+
+/** Where rights are given, these two stand for other characters. */
+const allOf = (database: string): string => `\`${database.replace(/[_%]/g, '\\$&')}\`.*`;
+
+/** `ask` runs a statement and answers its rows. */
+export const accessKeeper = (
+  ask: <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>,
+): AccessKeeper => ({
+  async keepUser(name, password, version) {
+    await ask('CREATE USER IF NOT EXISTS ? IDENTIFIED BY ?', [name, password]);
+    const kept = JSON.stringify({ quorate: version });
+    await ask('ALTER USER ? IDENTIFIED BY ? ACCOUNT UNLOCK ATTRIBUTE ?', [name, password, kept]);
+  },
+
+  async keepDatabase(name, owner) {
+    await ask(`CREATE DATABASE IF NOT EXISTS \`${name}\``);
+    const [before] = await ask<{ owner: string | null }>(
+      `SELECT JSON_UNQUOTE(JSON_EXTRACT(attribute, ${placeOf('?')})) AS owner
+        FROM information_schema.user_attributes WHERE user = ?`,
+      [name, membersUser],
+    );
+    if (before?.owner && before.owner !== owner && before.owner !== 'root')
+      await ask(`REVOKE IF EXISTS ALL ON ${allOf(name)} FROM ? IGNORE UNKNOWN USER`, [before.owner]);
+    if (owner !== 'root') await ask(`GRANT ALL ON ${allOf(name)} TO ?`, [owner]);
+    await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ databases: { [name]: owner } })]);
+  },
+
+  async endUser(name) {
+    await ask('ALTER USER ? ACCOUNT LOCK', [name]);
+    const sessions = await ask<{ id: number }>(
+      'SELECT id AS id FROM information_schema.processlist WHERE user = ?',
+      [name],
+    );
+    // One that has ended meanwhile is no failure.
+    for (const { id } of sessions) await ask(`KILL ${Number(id)}`).catch(() => undefined);
+    await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ quorate: null })]);
+  },
+});

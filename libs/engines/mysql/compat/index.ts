@@ -1,0 +1,128 @@
+import { backupEngine } from '../../../controllers/backup/engine.ts';
+import { clusterFact } from '../../../controllers/backup/observe.ts';
+import { stepsOn } from '../../../controllers/backup/steps.ts';
+import { ownFacts } from '../../../controllers/restore/notes.ts';
+import { resourceTypeOf } from '../../../kube/definition.ts';
+import { type KubeObject, resourceTypes } from '../../../kube/object.ts';
+import type { BackupFacts } from '../../../members/backup/facts.ts';
+import { jobPodsOf, ownImage } from '../../../members/backup/observe.ts';
+import { backupNotesOf, readAs } from '../../../members/backup/state.ts';
+import { timeOf } from '../../../members/facts/objects.ts';
+import { answer } from '../../../members/facts/observe.ts';
+import { notesAnnotation } from '../../../members/state.ts';
+import { createObject, deleteObject } from '../../../members/steps/objects.ts';
+import { createRequest } from '../../../members/steps/requests.ts';
+import { recordNotes } from '../../../members/steps/state.ts';
+import type { Engine, ObserveContext } from '../../../reconciler/contract.ts';
+import { mysqlResource } from '../resource.ts';
+import {
+  planner as backup,
+  backupOf,
+  type MysqlBackupSpec,
+  mysqlBackupResource,
+  mysqlBackupSpec,
+  placeOf,
+} from './backup.ts';
+import {
+  type MysqlRestoreFacts,
+  type MysqlRestoreSpec,
+  mysqlRestoreResource,
+  planner as restore,
+} from './restore.ts';
+import {
+  type ScheduleFacts,
+  type ScheduleSpec,
+  planner as schedule,
+  scheduleNotes,
+  scheduleResource,
+} from './schedule.ts';
+
+/** The kinds of Oracle's archived operator beside its Cluster: what they observe, and their steps. */
+export const mysqlRequests = (databases: readonly Engine[]): Engine[] =>
+  databases
+    .filter(({ resource }) => resource === mysqlResource)
+    .flatMap((mysql) => [mysqlBackup(mysql), mysqlSchedule, mysqlRestore(mysql)]);
+
+const backupType = resourceTypeOf(mysqlBackupResource);
+
+function mysqlBackup(mysql: Engine): Engine<MysqlBackupSpec, BackupFacts> {
+  const { observe, steps, owned, look } = backupEngine([mysql]);
+  return {
+    ...backup,
+    ...{ owned, ...(look && { look }) },
+    async observe(context) {
+      const { resource } = context;
+      const spec = mysqlBackupSpec.safeParse(resource?.['spec']).data;
+      const facts = await observe({
+        ...context,
+        resource: resource && { ...resource, spec: spec && backupOf(spec) },
+      });
+      const found = facts.cluster.ok && facts.cluster.value;
+      // Its file is one for MySQL's own tools, so the key for the cluster's other backups does not count.
+      return found ? { ...facts, cluster: { ok: true, value: { ...found, place: null } } } : facts;
+    },
+    steps: { ...steps, ...stepsOn(mysqlBackupResource) },
+  };
+}
+
+const mysqlSchedule: Engine<ScheduleSpec, ScheduleFacts> = {
+  ...schedule,
+  owned: [],
+  creates: [mysqlBackupResource],
+  async observe({ key: { namespace, name }, kube, resource, signal }) {
+    const { uid = '', resourceVersion = '', generation = 0 } = resource?.metadata ?? {};
+    const notes = readAs(scheduleNotes, resource?.metadata.annotations?.[notesAnnotation] ?? '');
+    const createdAtMs = timeOf(resource?.metadata.creationTimestamp);
+    const last = await answer(async () => {
+      const found = notes && (await kube.get(backupType, namespace, notes.name, signal));
+      if (!found) return null;
+      const { ended } = backupNotesOf(found) ?? {};
+      return { hasEnded: ended !== undefined, ...(ended?.failed && { failure: ended.failed.message }) };
+    });
+    const own = { uid, resourceVersion, generation, createdAtMs, notes };
+    return { namespace, name, resource: resource ? own : null, last };
+  },
+  steps: { createRequest: createRequest([backupType]), recordNotes: recordNotes(scheduleResource) },
+};
+
+const mysqlRestore = (mysql: Engine): Engine<MysqlRestoreSpec, MysqlRestoreFacts> => ({
+  ...restore,
+  owned: [resourceTypes.pod],
+  async observe(context) {
+    const { key, resource } = context;
+    const own = resource ? ownFacts(resource.metadata) : null;
+    // Of one that is over nothing more needs to be known.
+    const spec = own?.isDone ? undefined : mysqlRestoreResource.spec.safeParse(resource?.['spec']).data;
+    const { kind } = mysqlResource;
+    const [file, cluster, pods] = await Promise.all([
+      answer(async () => (spec ? fileOf(spec.backup.name, context) : { awaited: 'nothing' })),
+      answer(async () => (spec ? clusterFact(mysql, { cluster: { kind, ...spec.cluster } }, context) : null)),
+      answer(() => jobPodsOf(context)),
+    ]);
+    return { namespace: key.namespace, resource: own, backup: file, cluster, pods };
+  },
+  steps: { recordNotes: recordNotes(mysqlRestoreResource), createPod: createObject, deletePod: deleteObject },
+});
+
+/** The file of the Backup of this name. */
+async function fileOf(name: string, { key, kube, resource, signal }: ObserveContext) {
+  const found = await kube.get(backupType, key.namespace, name, signal);
+  const [said, action] = [`Backup ${name}`, 'name one of "kubectl get mysqlbackups" that has a location'];
+  if (!found) return { missing: `there is no ${said}`, action };
+  const { data: spec, error } = mysqlBackupSpec.safeParse(found['spec']);
+  if (!spec) return { missing: `the spec of ${said} is refused: ${error.issues[0]?.message}`, action };
+  const notes = backupNotesOf(found);
+  const isEarlier = !notes && Boolean(spec.scheduledMember);
+  if (!isEarlier && !notes?.ended) return { awaited: `${said} is not complete yet` };
+  const folder = isEarlier ? locationOf(found) : notes?.ended?.complete && notes.folder;
+  if (!folder) return { missing: `${said} failed`, action };
+  const { uid = '', creationTimestamp } = resource?.metadata ?? {};
+  const asked = { restore: uid, askedAtMs: timeOf(creationTimestamp), image: ownImage() };
+  return {
+    origin: { ...asked, to: notes?.to ?? placeOf(spec), folder, fileOf: 'mysql', isEncrypted: false },
+  };
+}
+
+/** Of one that the archived operator has made, only its status tells where it is. */
+const locationOf = ({ status }: KubeObject): string | undefined =>
+  (status as { outcome?: { location?: string } } | undefined)?.outcome?.location;

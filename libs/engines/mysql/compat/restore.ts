@@ -1,0 +1,111 @@
+import { z } from 'zod';
+import { noteEnd } from '../../../controllers/restore/notes.ts';
+import type { RestoreFacts } from '../../../controllers/restore/plan.ts';
+import { blocked, failed, served, waiting } from '../../../controllers/restore/status.ts';
+import { type Asked, loaderName, verified } from '../../../controllers/restore/verify.ts';
+import type { BackupPodFact, ClusterFact } from '../../../members/backup/facts.ts';
+import type { Origin } from '../../../members/backup/origin.ts';
+import { deletePods } from '../../../members/backup/pod.ts';
+import { isoSeconds } from '../../../members/backup/time-name.ts';
+import { roleServiceName } from '../../../members/names.ts';
+import type { Answer, Plan, ResourceDefinition } from '../../../reconciler/contract.ts';
+import { observedStatus } from '../../../reconciler/status.ts';
+import { named, oracleApi } from '../resource.ts';
+import { roles } from '../rules.ts';
+import { conditionsOf, leftAlone, scheduledMember, times } from './progress.ts';
+
+/**
+ * Restore, as users of Oracle's archived operator know it. It loads the file of a Backup into a cluster that runs: the tables in that file
+ * replace those of their names, and all else stays. Nothing is touched before the file was read and found whole. Pure.
+ */
+
+const restoreSpec = z.object({
+  cluster: named.describe('The Cluster that gets the data, in the same namespace.'),
+  backup: named.describe('The Backup, in the same namespace. It may be of another cluster.'),
+  scheduledMember,
+});
+
+export type MysqlRestoreSpec = z.infer<typeof restoreSpec>;
+
+export const mysqlRestoreResource = {
+  ...oracleApi,
+  ...{ kind: 'Restore', plural: 'mysqlrestores', singular: 'mysqlrestore', shortNames: [] },
+  description: 'Loads the databases of a Backup into a MySQL cluster that runs.',
+  spec: restoreSpec,
+  status: observedStatus('Scheduled, Running, Complete (the cluster has the data) or Failed.').extend(times),
+  printerColumns: [
+    { name: 'Backup', type: 'string', jsonPath: '.spec.backup.name', description: 'The backup.' },
+    { name: 'Cluster', type: 'string', jsonPath: '.spec.cluster.name', description: 'Who gets its data.' },
+    {
+      ...{ name: 'Completed', type: 'date', jsonPath: '.status.timeCompleted' },
+      description: 'When the cluster had all of it.',
+    },
+  ],
+} satisfies ResourceDefinition;
+
+export interface MysqlRestoreFacts extends Pick<RestoreFacts, 'namespace' | 'resource' | 'pods'> {
+  /** The file of the Backup; or why it cannot be used, and what a person can do; or what is waited for. */
+  backup: Answer<{ origin: Origin } | { missing: string; action: string } | { awaited: string }>;
+  /** `null`: there is none. */
+  cluster: Answer<ClusterFact | null>;
+}
+
+const asking = { engine: 'mysqlrestore', resource: mysqlRestoreResource };
+
+/** The client of MySQL, which is brought from the image of a member. */
+export const loadingProgram = 'mysql';
+
+function plan(spec: MysqlRestoreSpec | undefined, facts: MysqlRestoreFacts, nowMs: number): Plan {
+  const { resource } = facts;
+  if (!spec || !resource)
+    return { reason: 'Gone', message: 'the resource is gone', steps: [], status: undefined };
+  if (spec.scheduledMember) return leftAlone;
+  const planned = loaded(spec, { ...facts, resource }, nowMs);
+  return { ...planned, status: { ...resource.said, conditions: conditionsOf(planned) } };
+}
+
+function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs: number): Plan {
+  const { namespace, resource, backup, cluster, pods } = facts;
+  const { name } = spec.cluster;
+  const done = `${name} has the databases of ${spec.backup.name}`;
+  if (!pods.ok) return waiting('Unreadable', pods.error);
+  // The pod that has failed stays, with its log.
+  if (resource.failed) return failed(resource.failed);
+  if (resource.isDone) return { ...served(done), steps: deletePods(pods.value, 'it has done its work') };
+  // Whoever hears that it is complete writes again. Until that is noted, a pod that is lost would load it once more.
+  const closing = ({ createdAtMs, endedAtMs }: BackupPodFact): Plan => {
+    const said = { timeStarted: isoSeconds(createdAtMs), timeCompleted: isoSeconds(endedAtMs ?? nowMs) };
+    return { ...waiting('Loaded', done, 'Running'), steps: [noteEnd(resource, done, { said })] };
+  };
+  const own = pods.value.find((pod) => pod.name === loaderName(resource));
+  if (own?.isVerified) return closing(own);
+  const earlier = pods.value.filter((pod) => pod !== own);
+  if (earlier.length > 0) {
+    const why = 'the spec was corrected, so what it had begun ends first';
+    return { ...waiting('Correcting', why), steps: deletePods(earlier, why) };
+  }
+  if (!backup.ok) return waiting('Unreadable', backup.error);
+  if (!cluster.ok) return waiting('Unreadable', cluster.error);
+  if ('awaited' in backup.value) return waiting('BackupUnderWay', backup.value.awaited);
+  if ('missing' in backup.value)
+    return blocked('NoBackup', 'only a whole backup is loaded', backup.value.missing, backup.value.action);
+  if (!cluster.value) return waiting('NoCluster', `there is no Cluster ${name} here`);
+  const { engine, program, imagePullSecrets, isPaused } = cluster.value;
+  if (isPaused && !own) return waiting('Paused', `${name} is paused`);
+  if (!program) return waiting('NoMember', `no member of ${name} is ready`);
+  const found = verified(
+    facts,
+    {
+      ...{ command: 'load', origin: backup.value.origin, size: undefined },
+      ...{ clusterName: name, imagePullSecrets, program: { ...program, name: loadingProgram } },
+      into: { engine, host: `${roleServiceName(name, roles.primary)}.${namespace}.svc` },
+      untouched: `${name} has not got the backup`,
+    },
+    nowMs,
+    asking,
+  );
+  return 'plan' in found ? found.plan : closing(found.pod);
+}
+
+/** Raise the version with every change of what is decided for the same facts. */
+export const planner = { name: asking.engine, version: 1, resource: mysqlRestoreResource, plan };

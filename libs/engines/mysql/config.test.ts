@@ -1,0 +1,136 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { resourceTypes } from '../../kube/object.ts';
+import { configAnnotation } from '../../members/objects/pod.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { literalOf } from './client/set-variables.ts';
+import { changeBetween, serverLines, settingsText } from './config.ts';
+import { mysqlBy } from './index.ts';
+import { mysqlLikeness } from './simulator/simulator.ts';
+
+test('of a file, only what is for the server counts, however it is written', () => {
+  const file = [
+    ...['# why', 'early = 1', '[client]', 'password=hush', '[MySQLd] # here'],
+    ...[' loose-max-connections = 7 # few', 'skip-name-resolve', `sql_mode = "A#B"`, 'init_connect=\r'],
+    ...['[mysqld-8.4]', 'back_log=1', '!include /more.cnf'],
+  ];
+  assert.deepEqual(serverLines(file.join('\n')), [
+    ...['early=1', 'max_connections=7', 'skip_name_resolve=ON', 'sql_mode=A#B', 'init_connect='],
+    ...['[mysqld-8.4]back_log=1', '!include /more.cnf='],
+  ]);
+});
+
+test('what is taken out gets its default, and no running server is told what its group decides', () => {
+  const before = settingsText('a', ['same=1', 'gone=1', 'binlog_expire_logs_seconds=5']);
+  const text = settingsText('a', ['same=1', 'read_only=ON', 'x; DROP DATABASE a=1', 'twice=1', 'twice=2']);
+  assert.deepEqual(changeBetween(before, text), {
+    values: { binlog_expire_logs_seconds: '259200', gone: null, twice: '2' },
+    restartFor: ['read_only', 'x; DROP DATABASE a'],
+  });
+});
+
+test('values become what a statement takes', () => {
+  const values = ['2G', '0.5', 'true', null, "it's"];
+  assert.deepEqual(values.map(literalOf), ['2147483648', '0.5', 'true', 'DEFAULT', "'it\\'s'"]);
+});
+
+function begin(spec: object = {}) {
+  const likeness = mysqlLikeness();
+  const node = simulatedNode('mysql', likeness);
+  const story = storyWith(mysqlBy(likeness.connect) as Engine, node, {
+    config: { name: 'settings' },
+    ...spec,
+  });
+  const configMaps = () => node.kube.kept(resourceTypes.configMap);
+  const remove = () => {
+    for (const each of configMaps()) node.kube.remove(resourceTypes.configMap, each);
+  };
+  const write = (file: string) => {
+    remove();
+    const metadata = { namespace: 'default', name: 'settings' };
+    node.kube.put(resourceTypes.configMap, {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata,
+      data: { 'my.cnf': file },
+    });
+  };
+  return { ...story, write, remove, uids: () => story.pods().map(({ metadata }) => metadata.uid) };
+}
+
+test('a setting that needs a restart costs each member one, and clients one handover', async () => {
+  const story = begin();
+  story.write('max_connections=1');
+  await story.settle();
+  story.write('max_connections=2\nperformance_schema=OFF');
+  const done: string[] = [];
+  await story.until('all is well', ({ reason, steps }) => {
+    done.push(...steps.filter(({ step }) => /deletePod|handOver/.test(step)).map(({ step }) => step));
+    return reason === 'Healthy';
+  });
+  assert.deepEqual(done, ['deletePod', 'deletePod', 'handOver', 'deletePod']);
+});
+
+test('an edit that is taken back before the first restart costs none', async () => {
+  const story = begin();
+  story.write('performance_schema=OFF');
+  await story.settle();
+  const uids = story.uids();
+  story.write('performance_schema=ON');
+  await story.until(
+    'all are to restart',
+    () => JSON.stringify(story.pods()).split('# restarts for').length === 4,
+  );
+  story.write('performance_schema=OFF');
+  await story.settle();
+  assert.deepEqual(story.uids(), uids);
+});
+
+test('pods that do not note their settings yet are not restarted for them', async () => {
+  const story = begin();
+  story.write('performance_schema=OFF');
+  await story.settle();
+  const uids = story.uids();
+  for (const { metadata } of story.pods())
+    Object.assign(metadata.annotations ?? {}, { [configAnnotation]: '' });
+  await story.settle();
+  assert.deepEqual(story.uids(), uids);
+});
+
+test('without its ConfigMap no member is made, and none that runs is ended or changed', async () => {
+  const story = begin();
+  await story.until('it is blocked', ({ blocked }) => /no ConfigMap settings/.test(blocked?.evidence ?? ''));
+  assert.deepEqual(story.uids(), []);
+  story.write('performance_schema=OFF');
+  await story.settle();
+  const before = structuredClone(story.pods());
+  story.remove();
+  story.edit({ pod: { labels: { team: 'shop' } } });
+  for (let count = 0; count < 20; count++) assert.equal((await story.pass()).reason, 'SettingsMissing');
+  assert.deepEqual(story.pods(), before);
+});
+
+test('members with the network of their nodes still find each other by name', async () => {
+  const story = begin({ hostNetwork: true });
+  story.write('');
+  await story.settle();
+  for (const { spec } of story.pods())
+    assert.partialDeepStrictEqual(spec, { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' });
+});
+
+test('a cluster at rest is read again where its spec names what no event tells of', async () => {
+  const isUnwatched = async (spec: object) => {
+    const story = begin({ config: undefined, ...spec });
+    story.write('');
+    const { engine, node } = story;
+    await story.until('its password is made', () => story.pods().length > 0);
+    const key = { engine: 'mysql', namespace: 'default', name: 'example' };
+    const [resource] = node.kube.kept({ ...engine.resource, namespaced: true });
+    const { signal } = new AbortController();
+    return engine.look?.isUnwatched?.(await engine.observe({ key, kube: node.kube, resource, signal }));
+  };
+  const specs = [{}, { config: { name: 'settings' } }, { users: [{ name: 'one', secret: 'one' }] }];
+  assert.deepEqual(await Promise.all(specs.map(isUnwatched)), [false, true, true]);
+});

@@ -1,0 +1,15 @@
+import type { Tie } from '../../reconciler/contract.ts';
+import type { MysqlSaid } from './facts.ts';
+
+const lags = { online: 'in step', recovering: 'behind', offline: 'cut off' } as const;
+
+/** A member follows the primary of its group, as it sees that. */
+export function tie(said: MysqlSaid): Tie {
+  if (!said.ok || said.value.isPrimary) return {};
+  const { group, state, behind } = said.value;
+  return {
+    follows: group.find(({ isPrimary }) => isPrimary)?.name,
+    lag: behind ? 'behind' : lags[state],
+    behind,
+  };
+}

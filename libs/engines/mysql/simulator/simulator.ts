@@ -1,0 +1,292 @@
+import { type AccessFact, noAccess } from '../../../members/auth/users.ts';
+import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { Disk } from '../../../members/simulator/node.ts';
+import { compareVersions } from '../../../members/spec/versions.ts';
+import type { Connect, MysqlServer } from '../client/client.ts';
+import { mysqlError } from '../errors.ts';
+import { isServing, type MysqlSaid, type Peer, type ServerFact } from '../facts.ts';
+import { neededVersion } from '../pod/start.ts';
+import { skippedLts } from '../upgrade-path.ts';
+import { type Data, dataOf, type Group, type Server, setOf, versionOf } from './server.ts';
+
+/**
+ * Group replication in small, for simulated worlds: who is in which group, who leads it, and what becomes of writes. Clients write all
+ * the time to every server that takes it, and know what was confirmed.
+ */
+
+export interface MysqlLikeness extends FamiliarLikeness<MysqlSaid> {
+  connect: Connect;
+  /** Confirmed writes that a primary lacks, and groups that both take writes. */
+  violations(): string[];
+  /** So many members are in one group that takes writes. */
+  isWhole(members: number): boolean;
+  /** Whether this is true of the server that takes writes. */
+  hasAccess(is: (access: AccessFact) => boolean): boolean;
+}
+
+interface Surroundings {
+  /** What the volumes keep that are there to stay. */
+  disks?(): Map<string, Disk>;
+  /** Whether clients come. */
+  isOpen?(): boolean;
+}
+
+/** A group waits for so many ticks until it goes on without a member. */
+const patienceTicks = 4;
+
+/** Some of the variables that a server reads only when it starts. */
+const readOnly =
+  /^(performance_schema|lower_case_table_names|skip_|innodb_(page_size|buffer_pool_instances))/;
+
+export function mysqlLikeness({
+  disks = () => new Map(),
+  isOpen = () => false,
+}: Surroundings = {}): MysqlLikeness {
+  const servers = new Map<string, Server>();
+  const confirmed = new Set<number>();
+  const violations: string[] = [];
+  let given = 0;
+
+  const all = () => [...servers.values()];
+  const isUp = ({ process }: Server) => process.frozenTicks === 0;
+  const membersOf = (group: Group) => [...group.silentTicks.keys()];
+  /** Those that hear each other. One that was started again is in no group. */
+  const heardIn = (group: Group) => all().filter((each) => each.group === group && isUp(each));
+  const hasMajority = (group: Group) => heardIn(group).length * 2 > group.silentTicks.size;
+  const groups = () => [...new Set(all().flatMap(({ group }) => group ?? []))];
+
+  /** The lowest version leads, and of these the first that joined. */
+  function elect(group: Group): void {
+    const heard = heardIn(group).filter(({ recovering }) => recovering === 0);
+    const isThere = heard.some(({ process }) => process.name === group.primary);
+    if (isThere && group.silentTicks.has(group.primary)) return;
+    const [first] = heard.sort((a, b) => compareVersions(versionOf(a.process), versionOf(b.process)));
+    group.primary = first?.process.name ?? '';
+  }
+
+  function keepGroups(): void {
+    for (const group of groups()) {
+      const heard = heardIn(group).map(({ process }) => process.name);
+      for (const name of membersOf(group)) {
+        const ticks = heard.includes(name) ? 0 : (group.silentTicks.get(name) ?? 0) + 1;
+        group.silentTicks.set(name, ticks);
+      }
+      if (!hasMajority(group)) continue;
+      for (const [name, ticks] of group.silentTicks) if (ticks > patienceTicks) remove(group, name);
+      spread(group);
+      elect(group);
+      for (const server of heardIn(group)) recover(server, group);
+    }
+  }
+
+  const onlineIn = (group: Group) => heardIn(group).filter(({ recovering }) => recovering === 0);
+
+  /** Whoever hears the others gets what any of them has got. */
+  function spread(group: Group): void {
+    const online = onlineIn(group);
+    const known = [...new Set(online.flatMap(({ data, received }) => [...data.writes, ...received]))];
+    const { access = noAccess } = servers.get(group.primary)?.data ?? {};
+    for (const server of online) {
+      server.data.writes = [...known];
+      server.data.access = structuredClone(access);
+      server.received = [];
+    }
+  }
+
+  function remove(group: Group, name: string): void {
+    group.silentTicks.delete(name);
+    const server = servers.get(name);
+    if (server?.group === group) server.group = undefined;
+  }
+
+  function recover(server: Server, group: Group): void {
+    const primary = heardIn(group).find(({ process }) => process.name === group.primary);
+    if (server.recovering === 0 || !primary) return;
+    server.recovering -= 1;
+    if (server.recovering > 0) return;
+    const isCopied = server.data.writes.length === 0;
+    server.data.writes = [...new Set([...server.data.writes, ...primary.data.writes])];
+    server.data.access = structuredClone(primary.data.access);
+    // After a copy of all files it is started again, and in no group.
+    if (isCopied && server.data.writes.length > 0) remove(group, server.process.name);
+  }
+
+  function write(): void {
+    const taking = groups().filter(
+      (group) => hasMajority(group) && servers.get(group.primary)?.group === group,
+    );
+    if (taking.length > 1) violations.push(`${taking.length} groups take writes`);
+    for (const group of taking) {
+      const primary = servers.get(group.primary);
+      if (!primary || !isUp(primary)) continue;
+      const number = ++given;
+      primary.data.writes.push(number);
+      const replicas = onlineIn(group).filter((each) => each !== primary);
+      // Now and then one of them has it on its disk a moment later.
+      for (const [index, { data, received }] of replicas.entries())
+        ((number + index) % 3 === 0 ? received : data.writes).push(number);
+      confirmed.add(number);
+      judge(group.primary, primary.data);
+    }
+  }
+
+  function judge(name: string, { writes }: Data): void {
+    const has = new Set(writes);
+    const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.writes ?? []));
+    const missing = [...confirmed].filter((number) => !has.has(number));
+    // What no volume has any more is nobody's fault, and not to be found again.
+    for (const number of missing) confirmed.delete(number);
+    const lost = missing.filter((number) => kept.has(number));
+    if (lost.length > 0)
+      violations.push(`${name} takes writes without the confirmed ones ${lost.join(', ')}`);
+  }
+
+  function factOf({ data, group, process, recovering }: Server): ServerFact {
+    const heard = group ? heardIn(group).map((each) => each.process.name) : [];
+    const leads = (name: string) =>
+      name === group?.primary || (group?.isMultiPrimary === true && servers.get(name)?.recovering === 0);
+    const peers = group
+      ? membersOf(group).map((name): Peer => {
+          const isHeard = heard.includes(name);
+          const isOnline = isHeard && servers.get(name)?.recovering === 0;
+          return { name, isHeard, isOnline, isPrimary: leads(name) };
+        })
+      : [];
+    return {
+      ...{ id: data.id, version: versionOf(process), isBusy: false, isBeginning: false },
+      state: group === undefined ? 'offline' : recovering > 0 ? 'recovering' : 'online',
+      ...{ isPrimary: leads(process.name), isMultiPrimary: group?.isMultiPrimary === true },
+      group: peers.sort((a, b) => (a.name < b.name ? -1 : 1)),
+      has: group === undefined ? setOf(data.writes) : null,
+      access: leads(process.name) ? structuredClone(data.access) : noAccess,
+      areEventsLate: false,
+    };
+  }
+
+  const connect: Connect = (ip): MysqlServer => {
+    async function at(): Promise<Server> {
+      const server = all().find(({ process }) => process.ip === ip);
+      if (!server || !isUp(server) || server.process.hiddenTicks > 0)
+        throw mysqlError('MYSQL_UNREACHABLE', ip);
+      return server;
+    }
+    const access = () => at().then((own) => (servers.get(own.group?.primary ?? '') ?? own).data.access);
+    return {
+      look: async () => factOf(await at()),
+      async begin(isMultiPrimary) {
+        const server = await at();
+        const { name } = server.process;
+        server.group = { silentTicks: new Map([[name, 0]]), primary: name, isMultiPrimary };
+      },
+      async join(seeds, _isEmpty, isMultiPrimary) {
+        const server = await at();
+        const names = seeds.map((seed) => seed.split('.')[0]);
+        const group = groups().find((each) => hasMajority(each) && names.includes(each.primary));
+        if (!group || (group.isMultiPrimary === true) !== isMultiPrimary) return;
+        group.silentTicks.set(server.process.name, 0);
+        Object.assign(server, { group, recovering: 2 });
+      },
+      async leave() {
+        const server = await at();
+        const { group } = server;
+        server.data.writes.push(...server.received.splice(0));
+        if (group && hasMajority(group)) {
+          remove(group, server.process.name);
+          elect(group);
+        }
+        server.group = undefined;
+        return true;
+      },
+      async handOver(id) {
+        const { group } = await at();
+        const heir = all().find(({ data }) => data.id === id);
+        if (!group || heir?.group !== group) throw mysqlError('MYSQL_REFUSED', 'it is not in the group');
+        group.primary = heir.process.name;
+      },
+      async changeMode(isMultiPrimary) {
+        const { group, process } = await at();
+        if (!group) throw mysqlError('MYSQL_REFUSED', 'it is in no group');
+        spread(group);
+        Object.assign(group, { isMultiPrimary, primary: process.name });
+      },
+      setVariables: async (values) =>
+        at().then(() => Object.keys(values).filter((name) => readOnly.test(name))),
+      async lacks(transactions) {
+        const { data, received } = await at();
+        const [, ...numbers] = transactions.split(':');
+        return setOf(numbers.map(Number).filter((number) => ![...data.writes, ...received].includes(number)));
+      },
+      async takePassword() {
+        await at();
+      },
+      async keepUser(name, _password, version) {
+        (await access()).users[name] = version;
+      },
+      async keepDatabase(name, owner) {
+        (await access()).databases[name] = owner;
+      },
+      async endUser(name) {
+        delete (await access()).users[name];
+      },
+      takeEvents: async () => undefined,
+      close: () => undefined,
+    };
+  };
+
+  return {
+    connect,
+    violations: () => violations,
+    hasAccess: (is) => groups().some(({ primary }) => is(servers.get(primary)?.data.access ?? noAccess)),
+    isWhole: (members) =>
+      all().filter((each) => each.group !== undefined && isServing(factOf(each))).length === members &&
+      groups().filter(hasMajority).length === 1,
+    start(process) {
+      const { name, disk } = process;
+      const version = versionOf(process);
+      disk['data'] ??= {
+        id: `server-${++given}`,
+        writes: [],
+        version,
+        access: structuredClone(noAccess),
+      } satisfies Data;
+      const data = disk['data'] as Data;
+      if (compareVersions(data.version, version) > 0) return `${neededVersion}${data.version}`;
+      if (skippedLts(data.version, version)) return `Invalid MySQL server upgrade from ${data.version}`;
+      data.version = version;
+      const said = disk['group'] as Peer[] | undefined;
+      delete disk['group'];
+      const group = said && groupAsSaid(said);
+      servers.set(name, { process, data, group, received: [], recovering: 0 });
+      return undefined;
+    },
+    diskOf(name, answers) {
+      const said = answers[name];
+      if (!said?.ok) return undefined;
+      const { id, version, group, access } = said.value;
+      const data: Data = { id, version, access, writes: said.value.has === '' ? [] : [1] };
+      return { data, ...(isServing(said.value) && { group }) };
+    },
+    isReady({ name }) {
+      const server = servers.get(name);
+      return server !== undefined && isServing(factOf(server));
+    },
+    tick(running) {
+      for (const [name, { process }] of servers)
+        if (!running.includes(process) && process.frozenTicks === 0) servers.delete(name);
+      keepGroups();
+      if (isOpen()) write();
+    },
+  };
+
+  /** That of the others that were in it when they were observed. */
+  function groupAsSaid(peers: Peer[]): Group {
+    const isMember = (group: Group) => peers.some(({ name }) => group.silentTicks.has(name));
+    return (
+      groups().find(isMember) ?? {
+        silentTicks: new Map(peers.map(({ name }) => [name, 0])),
+        primary: peers.find(({ isPrimary }) => isPrimary)?.name ?? '',
+        isMultiPrimary: peers.filter(({ isPrimary }) => isPrimary).length > 1,
+      }
+    );
+  }
+}

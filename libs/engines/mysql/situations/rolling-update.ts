@@ -1,0 +1,103 @@
+import { lossBy, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
+import { compareVersions } from '../../../members/spec/versions.ts';
+import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
+import type { Situation } from '../../../members/world.ts';
+import { handOver, leaveGroup } from '../steps/plan.ts';
+import { isLiving, type Living, type World } from '../topology.ts';
+
+/** Members are brought to another version or to a changed spec, one after another; and they leave. */
+
+/** Whatever else is to be done waits until every member is in the group. */
+export const unready: Situation<World> = {
+  reason: 'MembersNotReady',
+  decide({ servers, group, pods, primary }) {
+    const away = servers.filter((server) => !group.some(({ name }) => name === server.name));
+    const names = [...away, ...pods.filter((pod) => !pod.ready || pod.deleting)].map(({ name }) => name);
+    // One that is gone counts until the group is sure of it.
+    const unheard = group.flatMap(({ said }) => said.group.filter(({ isOnline }) => !isOnline));
+    if (names.length + unheard.length === 0 && primary) return undefined;
+    const who = [...new Set([...names, ...unheard.map(({ name }) => name)])].sort();
+    const trouble = pods.flatMap(({ name, trouble: said }) => (said ? [`${name}: ${said}`] : []));
+    const why = primary ? `waiting for ${who.join(', ')}` : 'waiting until the group has a primary';
+    const because = trouble.length > 0 ? ` (${trouble.join('; ')})` : '';
+    return { message: `${why}${because}`, about: who, requeueAfterMs: primary ? 1000 : 300 };
+  },
+};
+
+/** The primary last. It hands over before, so that writes pause for a moment only. */
+export const rolling: Situation<World> = {
+  reason: 'Rolling',
+  decide(world) {
+    const { group, primary } = world;
+    if (!primary) return undefined;
+    const replicas = group.filter((server) => server !== primary);
+    for (const server of [...replicas, primary]) {
+      const renewal = renewalOf(world, server.pod);
+      if (!renewal) continue;
+      const { because } = renewal;
+      if (renewal.by === 'resources') {
+        const why = `${server.name}: gets other resources, because ${because}`;
+        return { message: why, steps: [renew(world, server.pod, renewal, why)], requeueAfterMs: 500 };
+      }
+      const heir = server === primary && !primary.said.isMultiPrimary && heirOf(primary, replicas);
+      if (heir) {
+        const why = `${server.name} hands over to ${heir.name}, because ${because}`;
+        return { message: why, steps: [handOver(server, heir, why)], requeueAfterMs: 100 };
+      }
+      const blocked = replicas.length === 0 && lossBy(world, server.pod, renewal);
+      if (blocked)
+        return { message: blocked.evidence, about: [server.name], blocked, requeueAfterMs: 10_000 };
+      const why = `${server.name}: updated, because ${because}`;
+      return {
+        message: why,
+        steps: [leaveGroup(server, false, why), renew(world, server.pod, renewal, why)],
+        requeueAfterMs: 200,
+      };
+    }
+    return undefined;
+  },
+};
+
+/** A group lets only a member of its lowest version lead. Without one the primary leaves, and the group elects another. */
+export const heirOf = (primary: Living, replicas: Living[]): Living | undefined =>
+  replicas.find(({ said }) => compareVersions(said.version, primary.said.version) <= 0);
+
+/**
+ * Whoever is in no group goes first. A group goes on only with all that was confirmed, and one that has more does not get as far as
+ * this: `joining` comes before, and it cannot join.
+ */
+export const leaving: Situation<World> = {
+  reason: 'Leaving',
+  decide(world) {
+    const { servers, group, template, pods, primary } = world;
+    if (servers.length <= template.members || !primary) return undefined;
+    const isIn = ({ name }: { name: string }) => group.some((server) => server.name === name);
+    const [server] = servers
+      .filter(({ name }) => name !== primary.name)
+      .sort((a, b) => Number(isIn(a)) - Number(isIn(b)) || b.number - a.number);
+    // One at a time, and none of those that serve while the group misses another one.
+    if (!server || pods.some((pod) => pod !== server.pod && pod.deleting)) return undefined;
+    const isWhole = group.every(
+      ({ said, pod: of }) => of.ready && said.group.every(({ isOnline }) => isOnline),
+    );
+    if (isIn(server) && !isWhole) return undefined;
+    const { name, pod, claim } = server;
+    const why = `${name}: ${servers.length} members, ${template.members} wanted`;
+    return {
+      message: why,
+      steps: [
+        ...(isLiving(server) && isIn(server) ? [leaveGroup(server, false, why)] : []),
+        ...(pod && !pod.deleting ? [{ ...deletePod(pod, why), disruptive: true as const }] : []),
+        ...(claim && !claim.deleting ? [deleteClaim(claim, why)] : []),
+      ],
+      requeueAfterMs: 500,
+    };
+  },
+};
+
+/** See upgrade-path.ts. */
+export const versionRefused: Situation<World> = {
+  reason: 'VersionRefused',
+  decide: ({ versionRefusal: blocked }) =>
+    blocked && { message: blocked.evidence, blocked, requeueAfterMs: 10_000 },
+};

@@ -1,0 +1,182 @@
+import { Readable } from 'node:stream';
+import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  type ConsumerConfig,
+  type JetStreamManager,
+  jetstreamManager,
+  StorageType,
+} from '@nats-io/jetstream';
+import { connect, type NatsConnection } from '@nats-io/transport-node';
+import { QuorateError } from '../../../errors/catalogue.ts';
+import { addressOf } from '../../../members/names.ts';
+import type { Copying, CopyPart, KeptPart } from '../../../reconciler/backup.ts';
+import { natsError } from '../errors.ts';
+import { ports } from '../rules.ts';
+import { type Described, restoreSnapshot, takeSnapshot, timeout } from './snapshots.ts';
+
+/** The last file of a copy, which tells what the others are. */
+const streamsFile = 'streams.json';
+
+interface KeptStream extends Described {
+  /** Absent for a stream in memory: NATS makes no snapshot of that. */
+  file?: string;
+  /** The durable ones. A snapshot has only those that the leader of the stream has on its disk. */
+  consumers: ConsumerConfig[];
+}
+
+/** How long the consumers of a snapshot may take to appear, in milliseconds. */
+const consumersMs = 10_000;
+
+/** How long the replicas of a stream may get no further, in milliseconds. */
+const stalledMs = 120_000;
+
+/** Each stream as NATS' own snapshot, one after another. Only its leader makes one. */
+export const copying: Copying = {
+  smallest: { members: 3 },
+
+  async copy(hosts, { signal }) {
+    const { version, streams } = await withCluster(hosts, signal, async (manager, client) => ({
+      version: client.info?.version ?? '',
+      streams: await streamsOf(manager),
+    }));
+    async function* snapshotOf(stream: KeptStream): AsyncGenerator<Buffer> {
+      const { content, ...described } = await withCluster(hosts, signal, (_, client) =>
+        takeSnapshot(client, stream.config.name),
+      );
+      Object.assign(stream, described);
+      yield* content;
+    }
+    const snapshots = streams.flatMap((stream) =>
+      stream.file ? part(stream.file, () => snapshotOf(stream)) : [],
+    );
+    // Not the messages, nor consumers that end when nobody uses them: they may be gone in a restored cluster, too.
+    const lasting = streams.flatMap(({ consumers }) => consumers).filter((each) => !each.inactive_threshold);
+    return {
+      ...{ version, from: 'the leaders of its streams' },
+      parts: [...snapshots, part(streamsFile, () => [Buffer.from(JSON.stringify(streams))])],
+      counts: async () => ({ streams: streams.length, consumers: lasting.length }),
+    };
+  },
+
+  fill: (hosts, parts, { signal }) =>
+    withCluster(hosts, signal, async (manager, client) => {
+      let streams: KeptStream[] = [];
+      await partNamed(parts, streamsFile).read(async (content) => {
+        streams = (await json(content)) as KeptStream[];
+      });
+      for (const name of await allOf(manager.streams.names())) await manager.streams.delete(name);
+      for (const { config: kept, state, file, consumers } of streams) {
+        // Its placement names the cluster of before.
+        const { placement: _, ...rest } = kept;
+        const config = { ...rest, num_replicas: Math.min(kept.num_replicas, hosts.length) };
+        if (file === undefined) await manager.streams.add(config);
+        else {
+          await partNamed(parts, file).read((content) => restoreSnapshot(client, { config, state }, content));
+          await untilReplicated(hosts, { config, state }, signal);
+        }
+        for (const consumer of await lacking(
+          manager,
+          config.name,
+          consumers,
+          file ? consumersMs : 0,
+          signal,
+        )) {
+          const replicas = Math.min(consumer.num_replicas ?? 0, config.num_replicas);
+          await manager.consumers.add(config.name, { ...consumer, num_replicas: replicas });
+        }
+      }
+    }),
+};
+
+const part = (name: string, content: () => Iterable<Buffer> | AsyncIterable<Buffer>): CopyPart => ({
+  name,
+  open: () => Readable.from(content(), { objectMode: false }),
+});
+
+const allOf = <Item>(items: AsyncIterable<Item>): Promise<Item[]> => Readable.from(items).toArray();
+
+function partNamed(parts: KeptPart[], name: string): KeptPart {
+  const found = parts.find((each) => each.name === name);
+  if (!found) throw new QuorateError('BACKUP_DAMAGED', `it has no ${name}`);
+  return found;
+}
+
+async function withCluster<Result>(
+  hosts: string[],
+  signal: AbortSignal,
+  use: (manager: JetStreamManager, client: NatsConnection) => Promise<Result>,
+): Promise<Result> {
+  const servers = hosts.map((host) => addressOf(host, ports.client));
+  // The client's own way to find a name knows neither the search domains of a pod nor its file of hosts.
+  const client = await connect({ servers, timeout, reconnect: false, resolve: false });
+  const close = () => void client.close();
+  signal.addEventListener('abort', close);
+  try {
+    signal.throwIfAborted();
+    return await use(await jetstreamManager(client, { timeout }), client);
+  } finally {
+    signal.removeEventListener('abort', close);
+    await client.close();
+  }
+}
+
+/** By their names first: NATS' list leaves out a stream that does not answer. */
+async function streamsOf(manager: JetStreamManager): Promise<KeptStream[]> {
+  const streams: KeptStream[] = [];
+  for (const name of await allOf(manager.streams.names())) {
+    const { config, state } = await manager.streams.info(name);
+    const file = config.storage === StorageType.File && { file: `stream-${streams.length}.tar.s2` };
+    streams.push({ config, state, ...file, consumers: await consumersOf(manager, name) });
+  }
+  return streams;
+}
+
+const consumersOf = async (manager: JetStreamManager, stream: string): Promise<ConsumerConfig[]> =>
+  (await allOf(manager.consumers.list(stream))).flatMap(({ config }) => (config.durable_name ? config : []));
+
+/** Those of the wanted consumers that a stream does not have, after some time to get them. */
+async function lacking(
+  manager: JetStreamManager,
+  stream: string,
+  wanted: ConsumerConfig[],
+  patienceMs: number,
+  signal: AbortSignal,
+): Promise<ConsumerConfig[]> {
+  for (const untilMs = performance.now() + patienceMs; ; await sleep(200, undefined, { signal })) {
+    const present = (await consumersOf(manager, stream)).map((each) => each.durable_name);
+    const missing = wanted.filter((each) => !present.includes(each.durable_name));
+    if (missing.length === 0 || performance.now() >= untilMs) return missing;
+  }
+}
+
+/** The fields of `/jsz` that matter here. */
+interface Monitored {
+  account_details?: { stream_detail?: { name: string; state: { last_seq: number } }[] }[];
+}
+
+/** One member gets the snapshot, and the others copy from it. Until they have, the stream would be lost with that one. */
+async function untilReplicated(
+  hosts: string[],
+  { config, state }: Described,
+  signal: AbortSignal,
+): Promise<void> {
+  const lastOf = async (host: string): Promise<number> => {
+    const soon = AbortSignal.any([signal, AbortSignal.timeout(timeout)]);
+    const reply = await fetch(`http://${addressOf(host, ports.monitor)}/jsz?streams=true`, { signal: soon });
+    const { account_details: accounts = [] } = (await reply.json()) as Monitored;
+    const streams = accounts.flatMap(({ stream_detail: some = [] }) => some);
+    return streams.find(({ name }) => name === config.name)?.state.last_seq ?? -1;
+  };
+  for (let [before, sinceMs] = ['', 0]; ; await sleep(200, undefined, { signal })) {
+    const lasts = await Promise.all(hosts.map(lastOf));
+    const whole = lasts.filter((last) => last >= state.last_seq).length;
+    if (whole >= config.num_replicas) return;
+    if (lasts.join() !== before) [before, sinceMs] = [lasts.join(), performance.now()];
+    if (performance.now() - sinceMs > stalledMs)
+      throw natsError(
+        'NATS_COPY_BROKEN',
+        `${whole} of ${config.num_replicas} replicas have all of ${config.name}`,
+      );
+  }
+}

@@ -1,0 +1,111 @@
+import { existsSync } from 'node:fs';
+import { rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../../errors/catalogue.ts';
+import type { MemberOptions } from '../../../members/auth/credentials.ts';
+import { countLasting } from '../../../members/backup/counts.ts';
+import type { Access, Copying } from '../../../reconciler/backup.ts';
+import { connectPostgres, type PostgresServer } from '../client/client.ts';
+import { askPostgres } from '../client/connection.ts';
+import { postgresError } from '../errors.ts';
+import { hasAll, isAhead, type Position, type ServerFact } from '../facts.ts';
+import { restoredFile, restoredFolder } from '../pod/files.ts';
+import { assertCanBackUp, baseBackupOf } from './base-backup.ts';
+import { tablesOf } from './tables.ts';
+import { log } from './wal.ts';
+import { fileAt } from './wal-files.ts';
+
+/** How long a server may take to say how it is, in milliseconds. */
+const answerTimeoutMs = 5000;
+
+/** How long a replica may take to get what its primary had, in milliseconds. Then that one is copied itself. */
+const catchUpMs = 10_000;
+
+interface Server {
+  host: string;
+  said: ServerFact;
+}
+
+/** All files of a replica that has what was confirmed by now; or of the primary, where there is none. */
+export const copying: Copying = {
+  smallest: { members: 1 },
+  isUnpacked: true,
+
+  async copy(hosts, access) {
+    const servers = await askAll(hosts, access);
+    const primary = servers.find(({ said }) => hasAll(said));
+    if (!primary) throw postgresError('POSTGRES_UNREACHABLE', 'no primary among those that answer');
+    const replicas = servers.filter(({ host }) => primary.said.copies.includes(nameOf(host)));
+    const reached = await serverAt(primary.host, access).shows();
+    const copied = await copyOf(await spareOf(primary, replicas, reached, access), access);
+    // The copy has all until its end, which is later.
+    return { ...copied, logFile: fileAt({ ...reached, bytes: Number.parseInt(reached.bytes, 16) }) };
+  },
+
+  async copyOf(host, access) {
+    const said = await serverAt(host, access).look();
+    return copyOf({ host, said }, access);
+  },
+
+  log,
+
+  hasBegun: (folder) => existsSync(join(folder, 'db')),
+
+  /** The image of the member has unpacked it. Its passwords are those of the cluster that it is from. */
+  async settle(folder) {
+    const [data, restored] = [join(folder, 'db'), join(folder, restoredFolder)];
+    if (!existsSync(data) && existsSync(restored)) {
+      await writeFile(join(folder, restoredFile), '', { flush: true });
+      await rename(restored, data);
+    }
+    for (const left of ['backup', restoredFolder])
+      await rm(join(folder, left), { recursive: true, force: true });
+  },
+};
+
+const nameOf = (host: string): string => host.split('.')[0] ?? host;
+
+async function copyOf({ host, said }: Server, access: Access) {
+  assertCanBackUp(said.version);
+  const counting = await countLasting(() => tablesOf(askPostgres(host, optionsFor(host, access))));
+  return { version: said.version, from: nameOf(host), parts: await baseBackupOf(host, access), ...counting };
+}
+
+async function askAll(hosts: string[], access: Access): Promise<Server[]> {
+  const asked = await Promise.allSettled(
+    hosts.map(async (host) => ({ host, said: await serverAt(host, access).look() })),
+  );
+  const answers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+  if (answers.length > 0) return answers;
+  const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
+  throw postgresError('POSTGRES_UNREACHABLE', why.join('; '));
+}
+
+/** A replica that has all that its primary has confirmed by now; that one itself, where there is none in time. */
+async function spareOf(
+  primary: Server,
+  replicas: Server[],
+  reached: Position,
+  access: Access,
+): Promise<Server> {
+  for (const replica of replicas) {
+    for (const endMs = performance.now() + catchUpMs; performance.now() < endMs; ) {
+      const position = await serverAt(replica.host, access)
+        .shows()
+        .catch(() => undefined);
+      if (!position) break;
+      if (!isAhead(reached, position)) return replica;
+      await sleep(100, undefined, { signal: access.signal });
+    }
+  }
+  return primary;
+}
+
+const optionsFor = (host: string, { password, tls, signal }: Access): MemberOptions => ({
+  ...{ timeoutMs: answerTimeoutMs, signal, password },
+  tls: tls && { authority: tls.authority, name: host },
+});
+
+const serverAt = (host: string, access: Access): PostgresServer =>
+  connectPostgres(host, optionsFor(host, access));

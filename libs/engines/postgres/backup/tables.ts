@@ -1,0 +1,19 @@
+import type { Names } from '../../../members/backup/counts.ts';
+import type { Ask } from '../client/connection.ts';
+
+const databases = 'SELECT datname AS name FROM pg_database WHERE datallowconn AND NOT datistemplate';
+
+/** Those of users, but for temporary ones. Their numbers stay where they get other names. */
+const tables = `SELECT oid::text AS name FROM pg_class
+  WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND oid >= 16384`;
+
+/** The databases of a server, and the tables in all of them. Each database has to be asked for its own. */
+export async function tablesOf(ask: Ask): Promise<Names> {
+  const namesIn = async (text: string, database?: string) =>
+    (await ask<{ name: string }>(text, database)).map(({ name }) => name);
+  const found = await namesIn(databases);
+  const inEach: string[][] = [];
+  for (const database of found)
+    inEach.push((await namesIn(tables, database)).map((table) => `${database} ${table}`));
+  return { databases: found, tables: inEach.flat() };
+}

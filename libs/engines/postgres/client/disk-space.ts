@@ -1,0 +1,18 @@
+import { messageOf } from '../../../errors/catalogue.ts';
+import { dataFolder } from '../pod/files.ts';
+import type { Ask } from './connection.ts';
+import { escapeLiteral } from './driver.ts';
+
+const fullCode = 4;
+
+/** Whether so many bytes are free on the server's volume. SQL cannot tell. */
+export async function hasRoom(ask: Ask, bytes: number | string): Promise<boolean> {
+  const check = `[ $(($(stat -f -c "%a * %S" ${dataFolder}))) -ge ${bytes} ] || exit ${fullCode}`;
+  try {
+    await ask(`COPY (SELECT 1 WHERE false) TO PROGRAM ${escapeLiteral(check)}`);
+    return true;
+  } catch (error) {
+    if (messageOf(error).includes(`exit code ${fullCode}`)) return false;
+    throw error;
+  }
+}

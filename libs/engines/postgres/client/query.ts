@@ -1,0 +1,120 @@
+import { noAccess } from '../../../members/auth/users.ts';
+import { behindByName } from '../../../reconciler/lag.ts';
+import { forAnyRole, ownRole } from '../account.ts';
+import { logReader } from '../backup/wal-files.ts';
+import { bytesOf, nobody, type Position, readConfirming, type ServerFact } from '../facts.ts';
+import { onlyTlsOptions, passwordFile, settingsFile } from '../pod/files.ts';
+import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
+import { type SlotSync, slotSyncQuestion } from '../slots.ts';
+import { keptDatabases, keptUsers } from './users.ts';
+
+/** What a server is asked in each pass, in one statement, and what its answer means. Pure. */
+
+/** For so long a writer waits until we look why, in seconds. */
+const patienceSeconds = 2;
+
+/**
+ * For so long a replica may hear nothing of its primary. It asks an idle one after half of `wal_receiver_timeout`, which is 10 s in pods of
+ * earlier releases, and the primary may stall for 2 s just then. In newer pods that timeout ends the link first.
+ */
+const silentSeconds = 8;
+
+/** It copies nobody, and has replayed all that it has. */
+export const isSettled = `current_setting('primary_conninfo') = '' AND
+  NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver') AND
+  EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
+    AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream'))`;
+
+export const isLogFile = `name ~ '^[0-9A-F]{24}$'`;
+
+/** Of the files of its log, since what the control file says may be long ago. */
+export const timeline = `(SELECT max(substr(name, 1, 8)) FROM pg_ls_waldir() WHERE ${isLogFile})`;
+
+export const question = `SELECT json_build_object(
+  'version', split_part(current_setting('server_version'), ' ', 1),
+  'id', extract(epoch FROM pg_postmaster_start_time())::text,
+  'isPrimary', NOT pg_is_in_recovery(),
+  'conninfo', current_setting('primary_conninfo'),
+  'isLinked', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'
+    AND last_msg_receipt_time > clock_timestamp() - interval '${silentSeconds} s'),
+  'position', CASE WHEN pg_is_in_recovery() AND ${isSettled}
+    THEN json_build_object('timeline', ${timeline}, 'location', pg_last_wal_replay_lsn()) END,
+  'confirming', current_setting('synchronous_standby_names'),
+  'copies', (SELECT json_agg(application_name) FROM pg_stat_replication
+    WHERE state = 'streaming' AND application_name <> '${logReader}'),
+  'lagSeconds', (SELECT json_object_agg(application_name, extract(epoch FROM replay_lag)) FROM pg_stat_replication
+    WHERE state = 'streaming' AND application_name <> '${logReader}' AND replay_lag IS NOT NULL),
+  'isAwaited', EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep'
+    AND query_start < clock_timestamp() - interval '${patienceSeconds} s'),
+  'users', ${keptUsers},
+  'databases', ${keptDatabases},
+  'isGiving', position('${upgradeLine}' IN pg_read_file('${settingsFile}')) > 0,
+  'isGetting', EXISTS (SELECT FROM pg_subscription WHERE starts_with(subname, '${upgradeName}')),
+  'lacksAccount', NOT starts_with(pg_read_file('${passwordFile}'), '${forAnyRole}')
+    OR current_user <> '${ownRole}' AND NOT pg_is_in_recovery(),
+  'slots', (SELECT json_agg(slot_name ORDER BY slot_name) FROM pg_replication_slots
+    WHERE slot_type = 'logical' AND NOT temporary AND slot_name !~ '^(${upgradeName}|pg_[0-9]+_sync_)'),
+  'slotSync', ${slotSyncQuestion},
+  'restartFor', (SELECT json_agg(name) FROM pg_settings WHERE pending_restart)
+) AS said`;
+
+export interface Said
+  extends Omit<
+    ServerFact,
+    | 'follows'
+    | 'isSecured'
+    | 'position'
+    | 'confirming'
+    | 'copies'
+    | 'behind'
+    | 'access'
+    | 'restartFor'
+    | 'obstacles'
+    | 'uncopied'
+    | 'lacksAccount'
+    | 'slots'
+    | 'slotSync'
+  > {
+  lacksAccount: boolean;
+  slots: string[] | null;
+  slotSync: SlotSync;
+  isGiving: boolean;
+  isGetting: boolean;
+  conninfo: string;
+  position: { timeline: string; location: string | null } | null;
+  confirming: string;
+  copies: string[] | null;
+  lagSeconds: Record<string, number> | null;
+  users: Record<string, string> | null;
+  databases: Record<string, string> | null;
+  restartFor: string[] | null;
+}
+
+export function factOf(answer: Said): ServerFact {
+  const { conninfo, position, confirming, copies, users, databases, restartFor, ...rest } = answer;
+  const { isGiving, isGetting, lagSeconds, lacksAccount, slots, slotSync, ...said } = rest;
+  const { isPrimary } = said;
+  const behind = behindByName(Object.entries(lagSeconds ?? {}), 'seconds');
+  return {
+    ...said,
+    follows: (!isPrimary && /(?:^| )host=([^. ]+)/.exec(conninfo)?.[1]) || null,
+    isSecured: !isPrimary && conninfo.includes(onlyTlsOptions),
+    position: position?.location ? positionOf(position.timeline, position.location) : null,
+    confirming: isPrimary ? readConfirming(confirming) : nobody,
+    copies: (copies ?? []).toSorted(),
+    ...(behind && { behind }),
+    access: isPrimary ? { users: users ?? {}, databases: databases ?? {} } : noAccess,
+    restartFor: (restartFor ?? []).toSorted(),
+    ...(lacksAccount && { lacksAccount }),
+    ...(isPrimary && slots && { slots }),
+    ...(Object.values(slotSync).some(({ length }) => length > 0) && { slotSync }),
+    // What exactly, each database says itself.
+    ...(isPrimary && isGiving && { obstacles: [] }),
+    ...(isPrimary && isGetting && { uncopied: 0 }),
+  };
+}
+
+export const positionOf = (digits: string, location: string): Position => ({
+  timeline: Number.parseInt(digits, 16),
+  bytes: bytesOf(location),
+});

@@ -1,0 +1,56 @@
+import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
+import type { AccessKeeper } from '../../../members/steps/users.ts';
+import { escapeIdentifier, escapeLiteral } from './driver.ts';
+
+/** Users and databases of PostgreSQL. */
+
+/** A setting of each that Quorate was told to keep. PostgreSQL itself does not know it. */
+const keptSetting = 'quorate.kept';
+const isKept = `line LIKE '${keptSetting}=%'`;
+
+/** What the database was told last of each, as JSON. */
+export const keptUsers = `(SELECT json_object_agg(rolname, split_part(line, '=', 2)) FROM pg_db_role_setting
+  JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line WHERE setdatabase = 0 AND ${isKept})`;
+export const keptDatabases = `(SELECT json_object_agg(datname, pg_get_userbyid(datdba)) FROM pg_db_role_setting
+  JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line WHERE setrole = 0 AND ${isKept})`;
+
+/** `run` runs a statement; `isTrue` says whether an expression is. */
+export const accessKeeper = (
+  run: (statement: string) => Promise<unknown>,
+  isTrue: (expression: string) => Promise<boolean>,
+): AccessKeeper => ({
+  async keepUser(name, password, version) {
+    const role = escapeIdentifier(name);
+    const isThere = await isTrue(`EXISTS (SELECT FROM pg_roles WHERE rolname = ${escapeLiteral(name)})`);
+    const verifier = escapeLiteral(verifierOf(password));
+    await run(`${isThere ? 'ALTER' : 'CREATE'} ROLE ${role} LOGIN PASSWORD ${verifier}`);
+    await run(`ALTER ROLE ${role} SET ${keptSetting} = ${escapeLiteral(version)}`);
+  },
+
+  async keepDatabase(name, owner) {
+    const [database, role] = [escapeIdentifier(name), escapeIdentifier(owner)];
+    const isThere = await isTrue(`EXISTS (SELECT FROM pg_database WHERE datname = ${escapeLiteral(name)})`);
+    await run(
+      isThere ? `ALTER DATABASE ${database} OWNER TO ${role}` : `CREATE DATABASE ${database} OWNER ${role}`,
+    );
+    await run(`ALTER DATABASE ${database} SET ${keptSetting} = 'yes'`);
+  },
+
+  async endUser(name) {
+    const role = escapeIdentifier(name);
+    await run(`ALTER ROLE ${role} NOLOGIN`);
+    await run(
+      `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ${escapeLiteral(name)}`,
+    );
+    await run(`ALTER ROLE ${role} RESET ${keptSetting}`);
+  },
+});
+
+/** What PostgreSQL keeps of a password (RFC 5803). It may write into its log what it is told, so it is told no more. */
+export function verifierOf(password: string): string {
+  const [rounds, salt] = [4096, randomBytes(16)];
+  const salted = pbkdf2Sync(password.normalize('NFKC'), salt, rounds, 32, 'sha256');
+  const keyed = (text: string) => createHmac('sha256', salted).update(text).digest();
+  const stored = createHash('sha256').update(keyed('Client Key')).digest('base64');
+  return `SCRAM-SHA-256$${rounds}:${salt.toString('base64')}$${stored}:${keyed('Server Key').toString('base64')}`;
+}

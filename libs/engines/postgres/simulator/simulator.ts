@@ -1,0 +1,304 @@
+import type { KubeObject } from '../../../kube/object.ts';
+import { type AccessFact, noAccess } from '../../../members/auth/users.ts';
+import { configAnnotation } from '../../../members/objects/pod.ts';
+import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { Disk } from '../../../members/simulator/node.ts';
+import type { Connect, PostgresServer } from '../client/client.ts';
+import { postgresError } from '../errors.ts';
+import { locationOf, nobody, nobodyEver, type PostgresSaid, type ServerFact } from '../facts.ts';
+import { upgradeLine } from '../pod/major-upgrade.ts';
+import { type Data, dataOf, hearingOf, isOnlyTls, type Server } from './server.ts';
+
+/**
+ * PostgreSQL in small, for simulated worlds: who takes writes, who copies whom, and what becomes of writes. Clients write all the
+ * time to every server that takes it, and know what was confirmed.
+ */
+
+export interface PostgresLikeness extends FamiliarLikeness<PostgresSaid> {
+  connect: Connect;
+  /** What keeps data from being brought to another major version. */
+  obstacles: string[];
+  /** Confirmed writes that a server lacks which confirms others. */
+  violations(): string[];
+  /** A server takes writes, and so many copy it. */
+  isWhole(replicas: number): boolean;
+  /** Whether this is true of the server that takes writes. */
+  hasAccess(is: (access: AccessFact) => boolean): boolean;
+}
+
+interface Surroundings {
+  /** What the volumes keep that are there to stay. */
+  disks?(): Map<string, Disk>;
+  /** Whether clients come. */
+  isOpen?(): boolean;
+  /** The member that clients find as the primary. If absent, the one that leads. */
+  found?(): string | undefined;
+  /** The pod of a member. */
+  podOf?(name: string): KubeObject | undefined;
+}
+
+export function postgresLikeness({
+  disks = () => new Map(),
+  isOpen = () => false,
+  found,
+  podOf = () => undefined,
+}: Surroundings = {}): PostgresLikeness {
+  const servers = new Map<string, Server>();
+  const confirmed = new Set<number>();
+  const violations: string[] = [];
+  const obstacles: string[] = [];
+  let given = 0;
+
+  const all = () => [...servers.values()];
+  const isUp = ({ process }: Server) => process.frozenTicks === 0;
+  const isLeading = ({ data, isWaiting }: Server) => !data.isReplica && !isWaiting && !data.isGetting;
+  const namedAs = (name: string | null | undefined) => all().find(({ process }) => process.name === name);
+  const foundPrimary = () => (found ? namedAs(found()) : all().find((each) => isUp(each) && isLeading(each)));
+  const isBeginning = (one: number[], other: number[]) =>
+    one.length <= other.length && one.every((write, index) => write === other[index]);
+
+  function copyAll({ data }: Server, { data: from }: Server, behind = 0): void {
+    const { writes, timeline, left, access } = structuredClone(from);
+    Object.assign(data, { writes: writes.slice(0, writes.length - behind), timeline, left, access });
+  }
+
+  function link(): void {
+    for (const server of all().filter(isUp)) {
+      const { data, process } = server;
+      if (data.isGetting) {
+        const primary = foundPrimary();
+        if (primary && isUp(primary) && isLeading(primary)) {
+          data.writes = [...primary.data.writes];
+          data.access = structuredClone(primary.data.access);
+        }
+        continue;
+      }
+      if (server.isWaiting) {
+        const primary = foundPrimary();
+        if (!primary || primary === server || !isUp(primary) || !isLeading(primary)) continue;
+        if (server.tls?.without === false && primary.tls?.withTls === false) continue;
+        copyAll(server, primary);
+        Object.assign(data, { isReplica: true, follows: null, isSecured: false });
+        Object.assign(data, { confirming: nobody, isAnew: false });
+        server.isWaiting = false;
+        continue;
+      }
+      if (!data.isReplica) continue;
+      const primary = namedAs(data.follows);
+      const isHeard = !data.isSecured || primary?.tls?.withTls !== false;
+      const isGone = !primary || !isUp(primary) || !isLeading(primary) || !isHeard;
+      server.isLinked = !isGone && isBeginning(data.writes, primary.data.writes);
+      if (!primary || !server.isLinked) continue;
+      // Now and then one of them is behind.
+      const behind = (given + process.name.length + all().indexOf(server)) % 3 === 0 ? 1 : 0;
+      const { length } = primary.data.writes;
+      copyAll(server, primary, Math.min(behind, length - data.writes.length));
+    }
+  }
+
+  const copiesOf = ({ process }: Server) =>
+    all().filter((each) => isUp(each) && each.isLinked && each.data.follows === process.name);
+
+  function write(): void {
+    for (const primary of all().filter((each) => isUp(each) && isLeading(each))) {
+      const { data, process } = primary;
+      data.writes.push(++given);
+      link();
+      const { count, names } = data.confirming;
+      const copies = copiesOf(primary).filter(({ process: copy }) => names.includes(copy.name));
+      const isConfirmed = (index: number) =>
+        copies.filter((copy) => copy.data.writes.length > index).length >= count;
+      const before = confirmed.size;
+      data.writes.forEach((number, index) => {
+        if (isConfirmed(index)) confirmed.add(number);
+      });
+      primary.awaitedTicks = isConfirmed(data.writes.length - 1) ? 0 : primary.awaitedTicks + 1;
+      if (confirmed.size > before) judge(process.name, data);
+    }
+  }
+
+  function judge(name: string, { writes }: Data): void {
+    const has = new Set(writes);
+    const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.writes ?? []));
+    const missing = [...confirmed].filter((number) => !has.has(number));
+    // What no volume has any more is nobody's fault, and not to be found again.
+    for (const number of missing) confirmed.delete(number);
+    const lost = missing.filter((number) => kept.has(number));
+    if (lost.length > 0)
+      violations.push(`${name} confirms writes without the confirmed ones ${lost.join(', ')}`);
+  }
+
+  const positionOf = ({ timeline, writes }: Data) => ({
+    timeline,
+    bytes: writes.length.toString(16).toUpperCase().padStart(16, '0'),
+  });
+
+  function factOf(server: Server): ServerFact {
+    const { data, id, isLinked, process, awaitedTicks } = server;
+    const isPrimary = !data.isReplica;
+    const isGiving = podOf(process.name)?.metadata.annotations?.[configAnnotation]?.includes(upgradeLine);
+    return {
+      ...(isPrimary && isGiving && { obstacles: [...obstacles] }),
+      ...(data.isGetting && { uncopied: 0 }),
+      ...{ id, isPrimary, isLinked: !isPrimary && isLinked, restartFor: [] },
+      version: process.image.split(':').at(-1) ?? '',
+      follows: isPrimary ? null : data.follows,
+      isSecured: !isPrimary && data.isSecured,
+      position: isPrimary || data.follows !== null ? null : positionOf(data),
+      confirming: isPrimary ? data.confirming : nobody,
+      copies: copiesOf(server)
+        .map((copy) => copy.process.name)
+        .sort(),
+      isAwaited: isPrimary && awaitedTicks > 3,
+      access: isPrimary ? data.access : noAccess,
+    };
+  }
+
+  const connect: Connect = (ip, { tls }): PostgresServer => {
+    async function at(): Promise<Server> {
+      const server = all().find(({ process }) => process.ip === ip);
+      const isReached = server && isUp(server) && !server.isWaiting && server.process.hiddenTicks === 0;
+      if (!isReached) throw postgresError('POSTGRES_UNREACHABLE', ip);
+      if (server.tls?.[tls ? 'withTls' : 'without'] === false)
+        throw postgresError('POSTGRES_REFUSED', `${ip}: ${tls ? 'it speaks no TLS' : 'no encryption'}`);
+      return server;
+    }
+    return {
+      look: async () => factOf(await at()),
+      // The simulator has no logical slots.
+      keepMemberSlots: async () => undefined,
+      streamFrom: async () => undefined,
+      dropSlots: async () => undefined,
+      async turnAway() {
+        const server = await at();
+        Object.assign(server, { isLinked: false });
+        Object.assign(server.data, { follows: null, isSecured: false });
+        return true;
+      },
+      reached: async () => positionOf((await at()).data),
+      shows: async () => positionOf((await at()).data),
+      async lead(position, timeline, confirming) {
+        const { data } = await at();
+        data.confirming = confirming;
+        if (data.follows !== null || positionOf(data).bytes !== position.bytes) return false;
+        Object.assign(data, { isReplica: false, timeline });
+        data.left[position.timeline] = data.writes.length;
+        return true;
+      },
+      async lacksFor({ timeline, bytes }) {
+        const { data } = await at();
+        const length = Number.parseInt(bytes, 16);
+        const isOwn =
+          timeline === data.timeline ? length <= data.writes.length : length <= (data.left[timeline] ?? -1);
+        return isOwn ? undefined : 'diverged';
+      },
+      async follow(host, _name, isSecured) {
+        const server = await at();
+        const [follows = null] = host.split('.');
+        const isChange = server.data.follows !== follows || server.data.isSecured !== isSecured;
+        if (server.data.follows !== follows) Object.assign(server, { isLinked: false });
+        Object.assign(server.data, { follows, isSecured });
+        return isChange;
+      },
+      restoreAccount: async () => void (await at()),
+      async confirmBy(confirming) {
+        const server = await at();
+        server.data.confirming = confirming;
+        const { length } = server.data.writes;
+        const whole = copiesOf(server).filter(
+          ({ process, data }) => confirming.names.includes(process.name) && data.writes.length === length,
+        );
+        return whole.length >= confirming.count;
+      },
+      async beginAnew(_how, isRestarted) {
+        const server = await at();
+        server.data.isAnew = true;
+        if (isRestarted) Object.assign(server, { isWaiting: true, isLinked: false, id: `run-${++given}` });
+      },
+      async restart() {
+        (await at()).id = `run-${++given}`;
+      },
+      async configure(text) {
+        const server = await at();
+        if (server.tls?.withTls) server.tls.without = !isOnlyTls(text);
+      },
+      async keepUser(name, _password, version) {
+        (await at()).data.access.users[name] = version;
+      },
+      async keepDatabase(name, owner) {
+        (await at()).data.access.databases[name] = owner;
+      },
+      async endUser(name) {
+        delete (await at()).data.access.users[name];
+      },
+      async confirmNothing() {
+        const { data } = await at();
+        data.confirming = nobodyEver;
+        return locationOf(positionOf(data).bytes);
+      },
+      hasPassedOn: async () => all().some((each) => isUp(each) && each.data.isGetting),
+      async bringRest() {
+        link();
+        return (await at()).data.isGetting;
+      },
+      async forgetSuccessor() {
+        await at();
+      },
+      async release() {
+        (await at()).data.isGetting = false;
+      },
+    };
+  };
+
+  return {
+    ...{ connect, obstacles },
+    hasAccess: (is) => all().some((each) => isLeading(each) && is(each.data.access)),
+    violations: () => violations,
+    isWhole: (replicas) => all().some((each) => isLeading(each) && copiesOf(each).length === replicas),
+    start(process) {
+      const { name, disk, command, image } = process;
+      const pod = podOf(name);
+      const isSuccessor = command.at(-1) === 'successor';
+      const isFirst = command.at(-1) === 'first' || isSuccessor;
+      const isNew = dataOf(disk) === undefined;
+      const major = Number.parseInt(image.split(':').at(-1) ?? '', 10);
+      disk['data'] ??= {
+        ...{ writes: [], timeline: 1, left: {}, isReplica: !isFirst, follows: null },
+        isSecured: false,
+        ...{ confirming: nobody, isAnew: !isFirst, access: structuredClone(noAccess) },
+        ...{ isGetting: isSuccessor, major },
+      } satisfies Data;
+      const data = disk['data'] as Data;
+      if (data.major !== major) return `database files are incompatible with server: ${data.major}`;
+      const isLinked = disk['isLinked'] === true;
+      delete disk['isLinked'];
+      servers.set(name, {
+        ...{ process, data, id: `run-${++given}`, isLinked, awaitedTicks: 0 },
+        isWaiting: data.isAnew || (isNew && !isFirst),
+        tls: pod && hearingOf(pod),
+      });
+      return undefined;
+    },
+    diskOf(name, answers) {
+      const said = answers[name];
+      if (!said?.ok) return undefined;
+      const { isPrimary, follows, isSecured, isLinked, confirming, access, uncopied, version } = said.value;
+      const data: Data = {
+        ...{ writes: [], timeline: 1, left: {}, isReplica: !isPrimary, follows, isSecured, confirming },
+        ...{ access: structuredClone(access), isAnew: false },
+        ...{ isGetting: uncopied !== undefined, major: Number.parseInt(version, 10) },
+      };
+      return { data, isLinked };
+    },
+    isReady({ name }) {
+      const server = servers.get(name);
+      return server !== undefined && (isLeading(server) || server.isLinked);
+    },
+    tick(running) {
+      for (const [name, { process }] of servers)
+        if (!running.includes(process) && process.frozenTicks === 0) servers.delete(name);
+      link();
+      if (isOpen()) write();
+    },
+  };
+}

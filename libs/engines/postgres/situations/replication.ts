@@ -1,0 +1,118 @@
+import { isDeepStrictEqual } from 'node:util';
+import { isEnding } from '../../../members/facts/facts.ts';
+import { renew } from '../../../members/situations/rolling-update.ts';
+import type { Situation } from '../../../members/world.ts';
+import { ownRole } from '../account.ts';
+import { nobodyEver, type ServerFact } from '../facts.ts';
+import { beginAnew, confirmationsFor, confirmBy, copiesSecured, follow, processOf } from '../steps/plan.ts';
+import { copying, isLeading, isLiving, namesOf, type World } from '../topology.ts';
+import { renewalIn } from './rolling-update.ts';
+
+/** Who copies the primary, and whose word its writes wait for. */
+
+/** It led before, and another one does now: what nobody has confirmed to it is given up. */
+export const deposed: Situation<World> = {
+  reason: 'PrimaryDeposed',
+  decide(world) {
+    const { primary, replicas } = world;
+    const server = replicas.filter(isLeading).find(({ pod }) => !isEnding(pod));
+    if (!server || !isLeading(primary)) return undefined;
+    const why = `${server.name}: led before, and gets the data of ${primary.name}`;
+    const renewal = renewalIn(world, server);
+    const steps = [
+      beginAnew(server, primary, renewal === undefined, why),
+      ...(renewal ? [renew(world, server.pod, renewal, why)] : []),
+    ];
+    return { message: why, steps, requeueAfterMs: 500 };
+  },
+};
+
+/** Before any replica is told to log in with it. The primary first: the others get the role from it. */
+export const accountMissing: Situation<World> = {
+  reason: 'AccountRestored',
+  decide({ primary, replicas }) {
+    if (!isLeading(primary)) return undefined;
+    const lacking = [primary, ...replicas.filter(isLiving)].filter(
+      ({ said, pod }) => said.lacksAccount && !pod.deleting,
+    );
+    if (lacking.length === 0) return undefined;
+    const why = `${namesOf(lacking)}: to let the role ${ownRole} log in and replicate`;
+    const steps = lacking.map((server) => ({
+      step: 'restoreAccount',
+      subject: server.name,
+      why,
+      args: processOf(server),
+    }));
+    return { message: why, steps, requeueAfterMs: 100 };
+  },
+};
+
+export const joining: Situation<World> = {
+  reason: 'ReplicaJoining',
+  decide(world) {
+    const { primary, replicas } = world;
+    if (!isLeading(primary)) return undefined;
+    const isAsAsked = ({ follows, isSecured }: ServerFact) =>
+      follows === primary.name && isSecured === copiesSecured(world);
+    const apart = replicas
+      .filter(isLiving)
+      .filter(({ said, pod }) => !said.isPrimary && !isAsAsked(said) && !pod.deleting);
+    if (apart.length === 0) return undefined;
+    const why = `${namesOf(apart)}: to copy ${primary.name}`;
+    return {
+      message: why,
+      about: [primary.name],
+      steps: apart.map((server) => follow(world, server, primary)),
+      requeueAfterMs: 200,
+    };
+  },
+};
+
+/**
+ * Whoever copies the primary confirms its writes, half of them at a time. Where fewer are left, writes go on without, but only when
+ * somebody waits for one: a replica may be back in a moment.
+ */
+export const confirming: Situation<World> = {
+  reason: 'WritesConfirmed',
+  decide(world) {
+    const { primary, template, notes } = world;
+    if (!isLeading(primary) || !notes?.leader) return undefined;
+    const names = copying(world).map(({ name }) => name);
+    const { confirming: present, isAwaited } = primary.said;
+    const count = confirmationsFor(template.members, names);
+    // One that was to be succeeded, and goes on alone, would keep its next client waiting.
+    const isKept = !isDeepStrictEqual(present, nobodyEver) || notes.leader.copies !== undefined;
+    if (isKept && count < present.count && names.length < present.count && !isAwaited) return undefined;
+    const who = names.length > 0 ? `${count} of ${names.join(', ')}` : 'nobody else';
+    const why = `writes to ${primary.name} wait for ${who}`;
+    const steps = confirmBy(world, primary, names, why);
+    return steps.length === 0 ? undefined : { message: why, steps, requeueAfterMs: 300 };
+  },
+};
+
+/** Whatever else is to be done waits until every member serves, and every replica has its data. */
+export const unready: Situation<World> = {
+  reason: 'MembersNotReady',
+  decide(world) {
+    const { primary, replicas, pods } = world;
+    const copies = copying(world);
+    const stuck = replicas.filter((server) => !copies.some((copy) => copy === server));
+    const names = [...stuck, ...pods.filter((pod) => !pod.ready || pod.deleting)].map(({ name }) => name);
+    if (names.length === 0 && isLeading(primary)) return undefined;
+    const who = [...new Set(names)].sort();
+    const trouble = pods.flatMap(({ name, trouble: said }) => (said ? [`${name}: ${said}`] : []));
+    const why = `waiting for ${who.join(', ')}${trouble.length > 0 ? ` (${trouble.join('; ')})` : ''}`;
+    return {
+      message: why,
+      about: who,
+      // One may lack what its primary has no more, or have what that never had.
+      steps: isLeading(primary)
+        ? stuck
+            .filter(isLiving)
+            .filter(({ said, pod }) => !said.isLinked && !said.isPrimary && !pod.deleting)
+            .map((server) => follow(world, server, primary))
+        : [],
+      requeueAfterMs: 1000,
+    };
+  },
+};

@@ -1,0 +1,95 @@
+import { isEnding } from '../../../members/facts/facts.ts';
+import { staying } from '../../../members/nodes/state.ts';
+import { lossBy, type Renewal, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
+import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
+import type { Decided, Situation } from '../../../members/world.ts';
+import type { Blocked } from '../../../reconciler/blocked.ts';
+import { handOver, restart, without } from '../steps/plan.ts';
+import { copying, isLeading, isLiving, type Server, type World } from '../topology.ts';
+
+/** Members are brought to another version or to a changed spec, one after another; and they leave. */
+
+export const renewalIn = (world: World, { pod }: Pick<Server, 'pod'>): Renewal | undefined =>
+  pod && renewalOf(world, pod);
+
+/** What only a restart brings to it, as it says itself. */
+const settingsFor = ({ said }: Server): string[] => said?.restartFor ?? [];
+
+/** The replicas first, one after another; then one of them takes over, and the old primary is a replica, too. */
+export const rolling: Situation<World> = {
+  reason: 'Rolling',
+  decide(world) {
+    const { primary, replicas, notes } = world;
+    const server = [...replicas, ...(primary ? [primary] : [])].find(
+      (each) => renewalIn(world, each) !== undefined || settingsFor(each).length > 0,
+    );
+    if (!server || !isLiving(server) || !notes?.leader) return undefined;
+    const renewal = renewalIn(world, server);
+    const because = renewal?.because ?? `${settingsFor(server).join(', ')} changed`;
+    const heir = staying(world, copying(world)).at(-1) ?? copying(world).at(-1);
+    if (server === primary && heir) {
+      const why = `${server.name} hands over, because ${because}`;
+      return { message: why, about: [server.name], steps: handOver(world, heir, why), requeueAfterMs: 50 };
+    }
+    const blocked = server === primary && renewal && lossBy(world, server.pod, renewal);
+    if (blocked) return heldBack(world, server, blocked);
+    const why = `${server.name}: updated, because ${because}`;
+    const step = renewal ? renew(world, server.pod, renewal, why) : restart(server, why);
+    return {
+      message: why,
+      steps: [...(server === primary ? [] : without(world, server)), step],
+      requeueAfterMs: 500,
+    };
+  },
+};
+
+function heldBack({ template }: World, { name }: Server, blocked: Blocked): Decided {
+  const action = `set spec.members to ${template.members + 1}: a new member gets its data and takes over. When all is well, set it back`;
+  return {
+    message: blocked.evidence,
+    about: [name],
+    blocked: { ...blocked, action },
+    requeueAfterMs: 10_000,
+  };
+}
+
+export const leaving: Situation<World> = {
+  reason: 'Leaving',
+  decide(world) {
+    const { servers, replicas, template, pods, primary } = world;
+    const isLinked = ({ said }: Server) => said?.isLinked === true;
+    const server = replicas.toSorted(
+      (a, b) => Number(isLinked(a)) - Number(isLinked(b)) || b.number - a.number,
+    )[0];
+    if (!server || servers.length <= template.members || !isLeading(primary)) return undefined;
+    // One at a time.
+    if (pods.some((pod) => pod !== server.pod && isEnding(pod))) return undefined;
+    const why = `${server.name}: ${servers.length} members, ${template.members} wanted`;
+    const { pod, claim } = server;
+    return {
+      message: why,
+      steps: [
+        ...without(world, server),
+        ...(pod && !pod.deleting ? [{ ...deletePod(pod, why), disruptive: true as const }] : []),
+        ...(claim && !claim.deleting ? [deleteClaim(claim, why)] : []),
+      ],
+      requeueAfterMs: 500,
+    };
+  },
+};
+
+/** Replicas would not start with them until they have read all that their primary wrote with more, and it waits for them. */
+export const limitsKept: Situation<World> = {
+  reason: 'SettingsRefused',
+  decide({ keptLimits }) {
+    if (keptLimits.length === 0) return undefined;
+    const evidence = `members run with ${keptLimits.join(', ')}, and spec.config asks for less`;
+    const blocked: Blocked = {
+      rule: 'a replica never begins with less than its primary has',
+      evidence,
+      action:
+        'set it back; or set spec.members to 1, wait until one is left, change it, and set spec.members back',
+    };
+    return { message: evidence, blocked, requeueAfterMs: 10_000 };
+  },
+};

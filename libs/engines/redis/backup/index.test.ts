@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { copying } from './index.ts';
+
+const home = await mkdtemp(join(tmpdir(), 'quorate-redis-settled-'));
+after(() => rm(home, { recursive: true, force: true }));
+
+/** The data folder of a member for which these files were fetched. */
+async function fetched(member: string, ...names: string[]): Promise<string> {
+  const folder = join(home, member);
+  await mkdir(join(folder, 'backup'), { recursive: true });
+  for (const name of names) await writeFile(join(folder, 'backup', name), name);
+  return folder;
+}
+
+const listIn = (folder: string) => readFile(join(folder, 'appendonlydir/appendonly.aof.manifest'), 'utf8');
+
+test('Redis reads the first shard last, so that its functions stay, and writes to a log of its own', async () => {
+  const folder = await fetched('new', 'shard-002.rdb', 'shard-001.rdb');
+  assert.equal(copying.hasBegun?.(folder), false);
+  await copying.settle?.(folder);
+  assert.deepEqual((await listIn(folder)).match(/\S+\.(rdb|aof)(?= )/g), [
+    ...['shard-002.rdb', 'before-shard-001.rdb.aof', 'shard-001.rdb', 'written.aof'],
+  ]);
+  assert.equal(copying.hasBegun?.(folder), true);
+});
+
+test('the data of a member that has begun stays as it is', async () => {
+  const folder = await fetched('begun', 'shard-001.rdb');
+  await copying.settle?.(folder);
+  const before = await listIn(folder);
+  await fetched('begun', 'shard-002.rdb');
+  await copying.settle?.(folder);
+  assert.equal(await listIn(folder), before);
+  assert.equal(existsSync(join(folder, 'backup')), false);
+});
+
+test('a member without a share begins empty', async () => {
+  const folder = await fetched('empty');
+  await copying.settle?.(folder);
+  assert.equal(copying.hasBegun?.(folder), false);
+});

@@ -1,0 +1,182 @@
+import { existsSync } from 'node:fs';
+import { readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../../errors/catalogue.ts';
+import { compareVersions } from '../../../members/spec/versions.ts';
+import type { Access, Copying } from '../../../reconciler/backup.ts';
+import { connectRedis, type RedisNode } from '../client/client.ts';
+import { redisError } from '../errors.ts';
+import { countOf, type NodeFact, slotCount } from '../facts.ts';
+import type { Position } from '../primary/facts.ts';
+import { lastingKeys } from './rdb.ts';
+import { snapshotOf } from './snapshot.ts';
+
+/** How long a member may take to say how it is, in milliseconds. */
+const answerTimeoutMs = 5000;
+
+/** How long a replica may take to get what its primary had, in milliseconds. Then another one is copied. */
+const catchUpMs = 10_000;
+
+/** Where Redis keeps its data, and the list of files that it reads at its start, in that order. */
+const dataFolder = 'appendonlydir';
+const listName = 'appendonly.aof.manifest';
+
+interface Server {
+  host: string;
+  said: NodeFact;
+  has: Position;
+}
+
+interface Shard {
+  primary: Server;
+  /** Follow it. */
+  replicas: Server[];
+}
+
+/**
+ * One snapshot of each shard, as a replica would get it. They are of different moments, but none is of a moment before the
+ * copy began, and none is taken where slots move meanwhile: then a key might be in two of them, or in none.
+ */
+export const copying: Copying = {
+  // It has the keys of all shards, and is to keep them.
+  smallest: { shards: 1, replicas: 0, config: { 'maxmemory-policy': 'noeviction' } },
+
+  async copy(hosts, access) {
+    const shards = await shardsAt(hosts, access);
+    const [newest = ''] = shards
+      .map(({ primary }) => primary.said.version)
+      .sort((a, b) => compareVersions(b, a));
+    const counted = shards.map((): number | null => null);
+    const partOf = (shard: Shard, index: number) =>
+      counting(copyOf(slotsOf(shard), hosts, access), (keys) => {
+        counted[index] = keys;
+      });
+    return {
+      version: newest,
+      from: `${shards.length} shard(s)`,
+      parts: shards.map((shard, index) => ({
+        name: `shard-${String(index + 1).padStart(3, '0')}.rdb`,
+        open: () => Readable.from(partOf(shard, index), { objectMode: false }),
+      })),
+      async counts() {
+        const known = counted.filter((keys) => keys !== null);
+        return known.length < counted.length ? {} : { keys: known.reduce((sum, keys) => sum + keys, 0) };
+      },
+    };
+  },
+
+  hasBegun: (folder) => existsSync(join(folder, dataFolder)),
+
+  /**
+   * Redis reads a snapshot where it expects its log of writes, and several one after another. Each has the functions of its shard,
+   * which stand for all: they go before the next is read, so that those of the first shard stay.
+   */
+  async settle(folder) {
+    const [fetched, data] = [join(folder, 'backup'), join(folder, dataFolder)];
+    const files = existsSync(fetched) ? (await readdir(fetched)).filter((name) => name.endsWith('.rdb')) : [];
+    if (existsSync(data) || files.length === 0) return rm(fetched, { recursive: true, force: true });
+    const [first = '', ...others] = files.sort().reverse();
+    const logs = [...others.flatMap((file) => [`before-${file}.aof`, file]), 'written.aof'];
+    for (const name of logs.filter((each) => each.endsWith('.aof')))
+      await writeFile(join(fetched, name), name.startsWith('before') ? forgetFunctions : '', { flush: true });
+    const lines = [
+      `file ${first} seq 1 type b`,
+      ...logs.map((name, index) => `file ${name} seq ${index + 1} type i`),
+    ];
+    await writeFile(join(fetched, listName), `${lines.join('\n')}\n`, { flush: true });
+    await rename(fetched, data);
+  },
+};
+
+const forgetFunctions = '*2\r\n$8\r\nFUNCTION\r\n$5\r\nFLUSH\r\n';
+
+const slotsOf = ({ primary }: Shard): string => JSON.stringify(primary.said.slots);
+
+/** The shards by what these members say, in the order of their slots. Rejects where any is missing, or slots are being moved. */
+async function shardsAt(hosts: string[], access: Access): Promise<Shard[]> {
+  const asked = await Promise.allSettled(
+    hosts.map((host) => at(host, access, (node) => serverAt(host, node))),
+  );
+  const servers = asked.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+  const primaries = servers
+    .filter(({ said }) => said.of === null && countOf(said.slots) > 0)
+    .sort((a, b) => (a.said.slots[0]?.[0] ?? 0) - (b.said.slots[0]?.[0] ?? 0));
+  const count = countOf(primaries.flatMap(({ said }) => said.slots));
+  if (count !== slotCount || servers.some(({ said }) => said.moving.length > 0)) {
+    const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
+    const found = `primaries that answer have ${count} of ${slotCount} slots, or some are being moved`;
+    throw redisError('REDIS_NOT_COPIED', [found, ...why].join('; '));
+  }
+  return primaries.map((primary) => ({
+    primary,
+    replicas: servers.filter(({ said, has }) => said.isLinked && has.history === primary.has.history),
+  }));
+}
+
+const serverAt = async (host: string, node: RedisNode): Promise<Server> => {
+  const [said, has] = await Promise.all([node.look(), node.position()]);
+  return { host, said, has };
+};
+
+async function at<Result>(
+  host: string,
+  { password, tls, signal }: Access,
+  run: (node: RedisNode) => Promise<Result>,
+): Promise<Result> {
+  const node = connectRedis(host, {
+    ...{ timeoutMs: answerTimeoutMs, signal, password },
+    tls: tls && { authority: tls.authority, name: host },
+  });
+  try {
+    return await run(node);
+  } finally {
+    node.close();
+  }
+}
+
+/** The snapshot of the shard that has just these slots, before and after. */
+async function* copyOf(slots: string, hosts: string[], access: Access): AsyncGenerator<Buffer> {
+  const find = async () => {
+    const shard = (await shardsAt(hosts, access)).find((each) => slotsOf(each) === slots);
+    if (!shard) throw redisError('REDIS_NOT_COPIED', 'slots have moved since the backup began');
+    return shard;
+  };
+  const source = await spareOf(await find(), access);
+  yield* snapshotOf(source.host, access);
+  const { primary, replicas } = await find();
+  if (![primary, ...replicas].some(({ host }) => host === source.host))
+    throw redisError('REDIS_NOT_COPIED', `${source.host} has left its shard`);
+}
+
+/** The blocks of a snapshot. Tells how many keys it has that never expire. */
+async function* counting(
+  blocks: AsyncIterable<Buffer>,
+  tell: (keys: number | null) => void,
+): AsyncGenerator<Buffer> {
+  let head: Buffer | undefined = Buffer.alloc(0);
+  for await (const block of blocks) {
+    head &&= Buffer.concat([head, block]);
+    const keys: number | null | undefined = head && lastingKeys(head);
+    if (keys !== undefined) {
+      tell(keys);
+      head = undefined;
+    }
+    yield block;
+  }
+}
+
+/** A replica that has all that its primary had a moment ago; that one itself, where there is none. */
+async function spareOf({ primary, replicas }: Shard, access: Access): Promise<Server> {
+  for (const replica of replicas) {
+    const endMs = performance.now() + catchUpMs;
+    while (performance.now() < endMs) {
+      const { history, offset } = await at(replica.host, access, (node) => node.position());
+      if (history !== primary.has.history) break;
+      if (offset >= primary.has.offset) return replica;
+      await sleep(100, undefined, { signal: access.signal });
+    }
+  }
+  return primary;
+}

@@ -1,0 +1,281 @@
+import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { Disk, Process } from '../../../members/simulator/node.ts';
+import type { Connect, RedisNode } from '../client/client.ts';
+import { redisError } from '../errors.ts';
+import { type NodeFact, type RedisSaid, slotCount } from '../facts.ts';
+import { refusing } from '../simulator/refusals.ts';
+import { isSecure } from '../tls.ts';
+import { nobody } from './facts.ts';
+
+/**
+ * A primary and its replicas in small, for simulated worlds: who takes writes, who copies whom, and what becomes of writes. A
+ * client writes all the time to every server that takes it, and knows what was confirmed.
+ */
+
+/** A primary has missed a replica that has said nothing for so long, and a replica its primary. */
+const missedTicks = 2;
+
+/** What a server keeps on its volume. */
+interface Data {
+  /** The numbers of the writes that it has, in order. */
+  writes: number[];
+  /** The address of the pod in which it was told to copy somebody. */
+  copiesAt?: string | undefined;
+}
+
+interface Server {
+  process: Process;
+  disk: Data;
+  /** Of this run. */
+  id: string;
+  /** `null` as a primary. */
+  follows: string | null;
+  needsCopies: boolean;
+  history: string;
+  /** That of whom it took over from: whoever has that need not copy everything. */
+  before?: string;
+  /** Of the writes that it has, so many are of the histories that it has copied since it started. */
+  offset: number;
+  isLinked: boolean;
+  /** It comes to the others with TLS. */
+  isSecure: boolean;
+  /** When it last copied somebody, or started. */
+  linkedTick: number;
+  /** As a primary: when a replica last copied it. */
+  copiedTick: number;
+}
+
+export interface GroupLikeness extends FamiliarLikeness<RedisSaid> {
+  connect: Connect;
+  /** Confirmed writes that the primary has not and another one has, and moments when two took writes. */
+  violations(): string[];
+  /** The primary takes writes, and so many replicas copy it. */
+  isWhole(replicas: number): boolean;
+}
+
+/** What a backup has. */
+const keptWrite = 0;
+
+interface Surroundings {
+  /** It begins with a backup. */
+  isRestored?: boolean;
+  /** What the volumes keep that are there to stay. */
+  disks?(): Map<string, Disk>;
+  /** Whether clients come. */
+  isOpen?(): boolean;
+  /** The member that clients find as the primary. */
+  found?(): string | undefined;
+}
+
+export function groupLikeness({
+  isRestored = false,
+  disks = () => new Map(),
+  isOpen = () => false,
+  found: foundPrimary = () => undefined,
+}: Surroundings = {}): GroupLikeness {
+  const servers = new Map<string, Server>();
+  const confirmed = new Set(isRestored ? [keptWrite] : []);
+  const violations: string[] = [];
+  let ticks = 0;
+  let given = 0;
+
+  const isUp = ({ process }: Server) => process.frozenTicks === 0;
+  const up = () => [...servers.values()].filter(isUp);
+  const at = (ip: string | null) => up().find(({ process }) => process.ip === ip);
+  const takesWrites = (server: Server) =>
+    server.follows === null && (!server.needsCopies || ticks - server.copiedTick <= missedTicks);
+  const copiesOf = ({ process }: Server) =>
+    up().filter(({ isLinked, follows }) => isLinked && follows === process.ip);
+
+  function link(): void {
+    for (const server of up()) {
+      const found = at(server.follows);
+      const primary = found && hears(found, server) ? found : undefined;
+      if (server.follows === null) continue;
+      const isOlder = primary !== undefined && majorOf(server) < majorOf(primary);
+      const isKnown = server.history === primary?.history || server.history === primary?.before;
+      if (primary?.follows !== null || (isOlder && !isKnown)) {
+        // One that is frozen is missed after a while only.
+        const isFrozen = [...servers.values()].some(
+          (each) => each.process.ip === server.follows && !isUp(each),
+        );
+        if (!isFrozen || ticks - server.linkedTick > missedTicks) server.isLinked = false;
+        continue;
+      }
+      if (!server.isLinked) copyAll(server, primary);
+      server.linkedTick = ticks;
+      primary.copiedTick = ticks;
+    }
+  }
+
+  function copyAll(copy: Server, { disk, offset, history }: Server): void {
+    copy.disk.writes = [...disk.writes];
+    Object.assign(copy, { offset, history, isLinked: true, linkedTick: ticks });
+  }
+
+  /** Each server that takes writes gets one. One of its replicas has it at once, the others later. */
+  function write(): void {
+    const taking = up().filter(takesWrites);
+    if (taking.length > 1)
+      violations.push(`${taking.map(({ process }) => process.name).join(' and ')} take writes`);
+    for (const primary of taking) {
+      const number = ++given;
+      primary.disk.writes.push(number);
+      primary.offset += 1;
+      const copies = copiesOf(primary);
+      copies.forEach((copy, index) => {
+        // Every third write finds one of them behind.
+        if (copies.length > 1 && (number + index) % 3 === 0 && ticks % 2 === 0) return;
+        copyAll(copy, primary);
+        confirmed.add(number);
+      });
+      // Where nobody copies it on purpose, nobody else may take over either.
+      if (!primary.needsCopies) confirmed.add(number);
+      for (const lost of lostBy(primary)) violations.push(lost);
+    }
+  }
+
+  function lostBy({ disk, process }: Server): string[] {
+    const has = new Set(disk.writes);
+    const kept = [...disks().values()].flatMap(
+      (volume) => (volume['data'] as Data | undefined)?.writes ?? [],
+    );
+    const elsewhere = new Set(kept);
+    const lost = [...confirmed].filter((number) => !has.has(number));
+    // What no volume has any more is nobody's fault, and not to be found again.
+    for (const number of lost) confirmed.delete(number);
+    const found = lost.filter((number) => number === keptWrite || elsewhere.has(number));
+    return found.length > 0 ? [`${process.name} leads without the confirmed writes ${found.join(', ')}`] : [];
+  }
+
+  const factOf = (server: Server): NodeFact => {
+    const { id, follows, history, offset, needsCopies, isLinked, linkedTick, process } = server;
+    const isPrimary = follows === null;
+    return {
+      ...{ id, follows, isLinked, isElectable: false, moving: [], reaches: [], lost: [] },
+      version: process.image.split(':').at(-1) ?? '',
+      isWhole: isPrimary || isLinked,
+      ...(server.isSecure && { isSecure: true as const }),
+      of: follows,
+      slots: isPrimary ? [[0, slotCount - 1]] : [],
+      copy: {
+        ...{ history, needsCopies, offset: isPrimary || isLinked ? null : offset },
+        isApart: !isPrimary && !isLinked && ticks - linkedTick > missedTicks + 1,
+      },
+    };
+  };
+
+  const connect: Connect = (ip): RedisNode => {
+    const found = async (): Promise<Server> => {
+      const server = at(ip);
+      if (!server || server.process.hiddenTicks > 0) throw redisError('REDIS_UNREACHABLE', ip);
+      return server;
+    };
+    const begin = (server: Server) =>
+      Object.assign(server, {
+        ...{ follows: null, isLinked: false, before: server.history, history: `history-${++given}` },
+      });
+    return {
+      ...refusing(
+        ...([
+          'This instance has cluster support disabled',
+          'meet',
+          'forget',
+          'addSlots',
+          'seizeSlots',
+          'replicate',
+        ] as const),
+        ...(['takeOver', 'openSlot', 'giveSlot', 'countKeys', 'moveKeys'] as const),
+      ),
+      look: async () => factOf(await found()),
+      async lead() {
+        const server = await found();
+        server.needsCopies = false;
+        server.disk.copiesAt = undefined;
+        if (server.follows !== null) begin(server);
+      },
+      async copy(address) {
+        const server = await found();
+        const follows = address ?? nobody[0];
+        if (server.follows !== follows) Object.assign(server, { follows, isLinked: false });
+        server.disk.copiesAt = address === null ? undefined : ip;
+      },
+      async needCopies(isNeeded) {
+        const server = await found();
+        server.needsCopies = isNeeded;
+        if (server.follows === null) server.disk.copiesAt = undefined;
+      },
+      async position() {
+        const { history, offset } = await found();
+        return { history, offset };
+      },
+      async handOver(address) {
+        const server = await found();
+        const heir = at(address);
+        if (!heir?.isLinked || heir.follows !== ip)
+          throw redisError('REDIS_REFUSED', 'FAILOVER target replica is not online');
+        copyAll(heir, server);
+        begin(heir);
+        server.follows = address;
+        copyAll(server, heir);
+      },
+      async configure() {
+        await found();
+      },
+      async authorize() {
+        await found();
+      },
+      async secure(isSecured) {
+        Object.assign(await found(), { isSecure: isSecured });
+      },
+      close: () => undefined,
+    };
+  };
+
+  return {
+    connect,
+    violations: () => violations,
+    isWhole: (replicas) => up().some((each) => takesWrites(each) && copiesOf(each).length === replicas),
+    start(process) {
+      const { name, disk } = process;
+      disk['data'] ??= { writes: process.share?.index === 0 ? [keptWrite] : [] };
+      const data = disk['data'] as Data;
+      const said = disk['said'] as NodeFact | undefined;
+      delete disk['said'];
+      // As its pod's script does.
+      const primary = up().find((each) => each.process.name === foundPrimary());
+      if (data.copiesAt === process.ip && primary) primary.needsCopies = false;
+      data.copiesAt = undefined;
+      servers.set(name, {
+        ...{ process, disk: data, id: said?.id ?? `run-${++given}`, isSecure: isSecure(process.tls) },
+        follows: said ? said.follows : nobody[0],
+        needsCopies: said?.copy?.needsCopies ?? false,
+        history: said?.copy?.history ?? `history-${++given}`,
+        offset: said?.copy?.offset ?? 0,
+        ...{ isLinked: said?.isLinked ?? false, linkedTick: ticks, copiedTick: ticks },
+      });
+      return undefined;
+    },
+    diskOf(name, answers) {
+      const said = answers[name];
+      return said?.ok ? { said: said.value } : undefined;
+    },
+    isReady({ name }) {
+      const server = servers.get(name);
+      return server !== undefined && (server.follows === null || server.isLinked);
+    },
+    tick(running) {
+      ticks += 1;
+      for (const [name, { process }] of servers)
+        if (!running.includes(process) && process.frozenTicks === 0) servers.delete(name);
+      link();
+      if (isOpen()) write();
+    },
+  };
+}
+
+/** Whether the first one has a port for the other. */
+const hears = ({ process: { tls } }: Server, other: Server): boolean =>
+  other.isSecure ? tls !== undefined : tls?.members?.isOnly !== true;
+
+const majorOf = ({ process }: Server): number => Number.parseInt(process.image.split(':').at(-1) ?? '', 10);

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { labels, resourceTypes } from '../../../../kube/object.ts';
+import { storyOf } from '../../testing/scenario.ts';
+
+test('a replica takes over, and the other copies it, while the pod of the lost primary is refused', async () => {
+  let isFull = false;
+  const story = await storyOf(
+    { shards: 1, replicas: 2 },
+    { refuses: ({ step }) => (isFull && step === 'createPod' ? 'exceeded quota' : undefined) },
+  );
+  isFull = true;
+  const primary = story.podNamed('example-1');
+  assert.ok(primary);
+  primary.metadata.deletionTimestamp = new Date(0).toISOString();
+  await story.live(40);
+  assert.equal(story.podNamed('example-1'), undefined);
+  assert.ok(story.isWhole(1));
+  isFull = false;
+  await story.settle();
+});
+
+test('after a power cut a person can choose who leads, where the machine of the primary never returns', async () => {
+  const story = await storyOf({ shards: 1, replicas: 2 });
+  for (const process of story.node.running()) {
+    if (process.name === 'example-1') process.frozenTicks = Number.POSITIVE_INFINITY;
+    else story.node.kill(process.name);
+  }
+  const { blocked } = await story.live(20);
+  assert.match(blocked?.action ?? '', /kubectl -n default label pod NAME quorate.io\/role=primary/);
+  const chosen = story.podNamed('example-2');
+  assert.ok(chosen);
+  chosen.metadata.labels = { ...chosen.metadata.labels, [labels.role]: 'primary' };
+  await story.live(20);
+  assert.ok(story.isWhole(1));
+});
+
+for (const replicas of [1, 2])
+  test(`with ${replicas} replica(s): the primary takes writes when these were started again, also while Quorate is away`, async () => {
+    const story = await storyOf({ shards: 1, replicas });
+    const others = story.node.running().filter(({ name }) => name !== 'example-1');
+    for (const { name } of others) story.node.kill(name);
+    for (let count = 0; count < 10; count++) story.node.tick();
+    assert.ok(story.isWhole(0));
+    await story.settle();
+    assert.deepEqual(story.likeness.violations(), []);
+  });
+
+test('a replica takes over also while the spec asks for shards, which are refused', async () => {
+  const story = await storyOf({ shards: 1, replicas: 1 });
+  await story.edit({ shards: 3, config: { 'min-replicas-to-write': 2 } });
+  story.node.kill('example-1');
+  const { blocked } = await story.live(40);
+  assert.match(blocked?.action ?? '', /set spec.shards back to 1/);
+  assert.ok(story.isWhole(1));
+  assert.equal(story.pods().length, 2);
+  assert.ok(!JSON.stringify(story.pods()).includes('min-replicas-to-write 2'));
+  await story.edit({ shards: 1, config: {} });
+  await story.settle();
+  assert.deepEqual(story.likeness.violations(), []);
+});
+
+test('nobody leads beside a primary whose pod was deleted by force, and whose process goes on', async () => {
+  let isFull = false;
+  const story = await storyOf(
+    { shards: 1, replicas: 1 },
+    { refuses: ({ step }) => (isFull && step === 'createPod' ? 'exceeded quota' : undefined) },
+  );
+  isFull = true;
+  const primary = story.podNamed('example-1');
+  assert.ok(primary);
+  story.node.kube.remove(resourceTypes.pod, primary);
+  await story.live(20);
+  assert.deepEqual(story.likeness.violations(), []);
+  assert.equal(story.podNamed('example-2')?.metadata.labels?.[labels.role], 'primary');
+});

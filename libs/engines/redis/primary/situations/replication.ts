@@ -1,0 +1,105 @@
+import { isDeepStrictEqual } from 'node:util';
+import { isEnding } from '../../../../members/facts/facts.ts';
+import { deleteClaim, deletePod } from '../../../../members/steps/plan.ts';
+import type { Situation } from '../../../../members/world.ts';
+import { spared } from '../../steps/plan.ts';
+import { leastNeeded, type Node, wantedNodes } from '../../topology.ts';
+import { aloneAs, copyPrimary, goOnAlone, needCopies, noteLeader } from '../steps/plan.ts';
+import { copying, follows, isLeading, isServer, type Leader, type World } from '../topology.ts';
+
+/** Who copies the primary, and whether it takes writes that nobody copies. */
+
+/**
+ * Whoever copies the primary may confirm writes, so it is noted before it is told to. With each change of who does, it has to be
+ * shown anew that one of them has all data.
+ */
+export const joining: Situation<World> = {
+  reason: 'ReplicaJoining',
+  decide(world) {
+    const { primary, replicas, notes } = world;
+    const leader = notes?.leader;
+    if (!leader || !isLeading(primary)) return undefined;
+    const node = replicas
+      .filter(isServer)
+      .find((each) => !follows(each, primary) || leader.followers[each.name] !== each.said.id);
+    const followers = Object.fromEntries([
+      ...Object.entries(leader.followers).filter(([name, id]) => !hasEnded(replicas, name, id)),
+      ...(node ? [[node.name, node.said.id]] : []),
+    ]);
+    const isSame = isDeepStrictEqual(followers, leader.followers);
+    if (!node && isSame) return undefined;
+    const why = node ? `${node.name}: copies ${primary.name}` : 'who copies the primary has changed';
+    return {
+      message: why,
+      about: [primary.name],
+      steps: [
+        ...(isSame ? [] : noteLeader(world, { ...aloneAs(leader), followers }, why)),
+        ...(node && !follows(node, primary) ? [copyPrimary(node, primary, why)] : []),
+      ],
+      requeueAfterMs: 200,
+    };
+  },
+};
+
+/** That process confirms nothing any more. */
+function hasEnded(replicas: Node[], name: string, id: string): boolean {
+  const node = replicas.find((each) => each.name === name);
+  return !node?.pod || (node.said !== undefined && node.said.id !== id);
+}
+
+/** Without replicas it would take no writes. So it is told to go on, and nobody takes over meanwhile. */
+export const alone: Situation<World> = {
+  reason: 'PrimaryAlone',
+  decide(world) {
+    const { primary, notes } = world;
+    const leader = notes?.leader;
+    if (!leader || !isLeading(primary) || copying(world).length > 0) return undefined;
+    const why = `${primary.name} takes writes alone: no replica copies it`;
+    const steps = goOnAlone(world, primary, leader, why);
+    return steps.length === 0 ? undefined : { message: why, steps, requeueAfterMs: 500 };
+  },
+};
+
+export const accompanied: Situation<World> = {
+  reason: 'PrimaryCopied',
+  decide(world) {
+    const { primary, notes } = world;
+    const leader = notes?.leader;
+    if (!leader || !isLeading(primary) || copying(world).length === 0) return undefined;
+    const { needsCopies, history } = primary.said.copy;
+    if (needsCopies && history === leader.history) return undefined;
+    const why = `${primary.name} takes only writes that are copied: a replica has all data, and may take over`;
+    return { message: why, steps: needCopies(world, primary, leader, why), requeueAfterMs: 300 };
+  },
+};
+
+/** What comes before a replica is taken away: if no other copies the primary, that goes on alone. */
+export function without(world: World, node: Node, leader: Leader | undefined) {
+  const { primary } = world;
+  if (!leader || !isLeading(primary) || copying(world).some((each) => each !== node)) return [];
+  return goOnAlone(world, primary, leader, `${primary.name} takes writes alone: ${node.name} is taken away`);
+}
+
+export const leaving: Situation<World> = {
+  reason: 'ReplicaLeaving',
+  decide(world) {
+    const { replicas, ring, spec, notes, pods } = world;
+    const node = leastNeeded(replicas);
+    if (!node || ring.nodes.length <= wantedNodes(spec)) return undefined;
+    // One at a time.
+    if (pods.some((pod) => pod !== node.pod && isEnding(pod))) return undefined;
+    const why = `${node.name}: not wanted any more, ${ring.nodes.length} servers and ${wantedNodes(spec)} wanted`;
+    const { pod, claim } = node;
+    return {
+      message: why,
+      steps: [
+        ...without(world, node, notes?.leader),
+        ...(pod && !pod.deleting
+          ? [{ ...deletePod(pod, why, spared(ring, node)), disruptive: true as const }]
+          : []),
+        ...(claim && !claim.deleting ? [deleteClaim(claim, why)] : []),
+      ],
+      requeueAfterMs: 500,
+    };
+  },
+};

@@ -1,0 +1,31 @@
+import { renew } from '../../../../members/situations/rolling-update.ts';
+import type { Situation } from '../../../../members/world.ts';
+import { heldBack, renewalIn } from '../../situations/rolling-update.ts';
+import { spared } from '../../steps/plan.ts';
+import { letLead } from '../steps/plan.ts';
+import { copying, isLeading, type World } from '../topology.ts';
+import { without } from './replication.ts';
+
+/** The replicas first, one after another; then one of them takes over, and the old primary is a replica, too. */
+export const rolling: Situation<World> = {
+  reason: 'Rolling',
+  decide(world) {
+    const { ring, primary, replicas, notes } = world;
+    const leader = notes?.leader;
+    const node = [...replicas, ...(primary ? [primary] : [])].find((each) => renewalIn(world, each));
+    const renewal = node && renewalIn(world, node);
+    if (!leader || !node?.pod || !renewal) return undefined;
+    const [heir] = copying(world);
+    if (node === primary && isLeading(primary) && heir) {
+      const why = `${heir.name}: takes over from ${primary.name}, which is to restart, as soon as all its data is there`;
+      const steps = letLead(world, primary, heir, leader, why);
+      return { message: why, about: [primary.name], steps, requeueAfterMs: 200 };
+    }
+    const held = node === primary && heldBack(world, node.pod, renewal);
+    if (held) return held;
+    const why = `${node.name}: updated, because ${renewal.because}`;
+    const evidence = node === primary ? {} : spared(ring, node);
+    const steps = [...without(world, node, leader), renew(world, node.pod, renewal, why, evidence)];
+    return { message: why, steps, requeueAfterMs: 500 };
+  },
+};

@@ -1,0 +1,319 @@
+import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { Connect, RedisNode } from '../client/client.ts';
+import { redisError } from '../errors.ts';
+import { type LostNode, type NodeFact, type Range, type RedisSaid, shortId } from '../facts.ts';
+import { isSecure } from '../tls.ts';
+import { keysOf, type Node, newNode, type State, simulatedClient } from './keys.ts';
+import { refusing } from './refusals.ts';
+import { refuse, slotCommands } from './slot-commands.ts';
+import { slotTable } from './slots.ts';
+
+/**
+ * A Redis Cluster in small, for simulated worlds: who knows whom and reaches them, who has which slots, who copies whom, and
+ * what becomes of keys. Keys are a few counters, each in a slot of its own, that a client raises all the time; a replica that
+ * is linked has them at once.
+ */
+
+/** A primary that is away for so long has its successor elected: 8 s. */
+const electionTicks = 16;
+const forgetTicks = 120;
+/** For so long a replica without its primary is elected: 60 s. */
+const electableTicks = 120;
+
+export interface RedisLikeness extends FamiliarLikeness<RedisSaid> {
+  connect: Connect;
+  /** Keys that were lost: their owner has less than was written. And slots that were given to somebody who never took them. */
+  violations(): string[];
+  /** The ids of primaries with slots, and whether all slots are served. */
+  owners(): string[];
+  isWhole(): boolean;
+}
+
+/** `backupShards`: where it begins with a backup, how many shards that is of. */
+export function redisLikeness(backupShards = 0): RedisLikeness {
+  const nodes = new Map<string, Node>();
+  const slots = slotTable();
+  const missedTicks = new Map<string, number>();
+  /** Who took over from whom. */
+  const successors = new Map<string, string>();
+  /** What nodes still say that have yet to hear of a change. */
+  const outdated = new Map<string, Partial<NodeFact>>();
+  const violations: string[] = [];
+  /** What was last known of nodes that are gone. */
+  const known = new Map<string, State>();
+  let given = 0;
+  let ticks = 0;
+  let takeovers = 0;
+
+  /** None that a node was observed with. */
+  function nextId(): string {
+    const id = `id${String(++given).padStart(8, '0')}`;
+    return known.has(id) ? nextId() : id;
+  }
+
+  const isUp = ({ process }: Node) => process.frozenTicks === 0;
+  const up = () => [...nodes.values()].filter(isUp);
+  const byId = (id: string | null | undefined) => up().find(({ state }) => state.id === id);
+  const reaches = (one: Node, other: Node) =>
+    one.state.peers[other.state.id]?.ip === other.process.ip && one.isSecure === other.isSecure;
+  const majorOf = ({ process }: Node) => Number(/:(\d+)\./.exec(process.image)?.[1] ?? 0);
+  const isWhole = () => slots.isFull() && slots.owners().every((id) => byId(id) !== undefined);
+
+  const client = simulatedClient({
+    slots,
+    byId,
+    nodes: () => [...nodes.values()],
+    isRestored: backupShards > 0,
+  });
+
+  function introduce(one: Node, other: Node): void {
+    const { state, process } = other;
+    if ((one.state.forgotten[state.id] ?? 0) > ticks) return;
+    // What it hears from others does not lead it to its primary.
+    if (one.state.of === state.id && one.state.peers[state.id]?.ip !== process.ip)
+      one.state.follows = process.ip;
+    one.state.peers[state.id] = { ip: process.ip, name: state.name };
+  }
+
+  /**
+   * Whoever meets others has the slots of the keys that it began with, unless one of them knows another owner: then it drops
+   * these keys.
+   */
+  function settleClaims(node: Node): void {
+    const { state } = node;
+    const isKnown = (id: string) =>
+      [...nodes.values()].some((each) => each !== node && id in each.state.peers);
+    for (const slot of state.claimed.splice(0)) {
+      const owner = slots.ownerOf(slot);
+      if (owner !== undefined && (byId(owner) || isKnown(owner))) delete state.keys[slot];
+      else slots.give(slot, slot, state.id);
+    }
+  }
+
+  function gossip(): void {
+    for (const one of up()) {
+      for (const other of up()) {
+        if (one === other || !(reaches(one, other) || reaches(other, one))) continue;
+        introduce(one, other);
+        introduce(other, one);
+        for (const [id, peer] of Object.entries(other.state.peers)) {
+          const isBanned = (one.state.forgotten[id] ?? 0) > ticks;
+          if (id === one.state.id || isBanned) continue;
+          const third = byId(id);
+          // Of one that it does not reach, it believes the address of who does.
+          const isNews = third !== undefined && !reaches(one, third) && reaches(other, third);
+          if (isNews || one.state.peers[id] === undefined) one.state.peers[id] = { ...peer };
+        }
+      }
+    }
+  }
+
+  function elect(): void {
+    const primaries = slots.owners();
+    for (const id of primaries) missedTicks.set(id, byId(id) ? 0 : (missedTicks.get(id) ?? 0) + 1);
+    const present = primaries.filter((id) => byId(id));
+    if (present.length * 2 <= primaries.length) return;
+    for (const id of primaries.filter((each) => (missedTicks.get(each) ?? 0) >= electionTicks)) {
+      const [heir] = up()
+        .filter((node) => node.state.of === id && isElectable(node))
+        .sort((a, b) => sumOf(b) - sumOf(a));
+      if (heir) promote(heir, id);
+    }
+  }
+
+  const isElectable = ({ linkedTick }: Node) =>
+    linkedTick !== undefined && ticks - linkedTick < electableTicks;
+
+  const sumOf = ({ state }: Node) => Object.values(state.keys).reduce((sum, count) => sum + count, 0);
+
+  function promote(heir: Node, before: string): void {
+    for (const [first, last] of slots.of(before)) slots.give(first, last, heir.state.id);
+    heir.state.of = null;
+    successors.set(before, heir.state.id);
+    successors.delete(heir.state.id);
+    for (const { state } of nodes.values()) {
+      if (state === heir.state || state.of !== before) continue;
+      // A replica has no open slots, and its heir has never heard of them.
+      Object.assign(state, { of: heir.state.id, follows: heir.process.ip, moving: {} });
+    }
+  }
+
+  /** A primary that comes back has no slots any more, and copies its successor. Until then it is one without slots. */
+  function follow(): void {
+    for (const { state } of up()) {
+      const heir = byId(successors.get(state.id));
+      if (!heir || heir.state.of !== null) continue;
+      Object.assign(state, { of: heir.state.id, follows: heir.process.ip, moving: {} });
+      successors.delete(state.id);
+    }
+  }
+
+  /** An older version can follow a newer one as long as it need not copy everything. */
+  const mayCopy = (replica: Node, primary: Node) => majorOf(replica) >= majorOf(primary);
+
+  function replicate(): void {
+    if (isWhole()) client.write();
+    for (const node of up()) {
+      const primary = byId(node.state.of);
+      if (node.state.of === null) continue;
+      node.isLinked =
+        primary !== undefined &&
+        node.state.follows === primary.process.ip &&
+        reaches(node, primary) &&
+        (node.isLinked || mayCopy(node, primary));
+      if (!node.isLinked || !primary) continue;
+      node.state.keys = { ...primary.state.keys };
+      node.linkedTick = ticks;
+    }
+  }
+
+  function factOf(node: Node): NodeFact {
+    const { state, process } = node;
+    const peers = Object.entries(state.peers).sort();
+    const isReached = ([id]: [string, unknown]) => {
+      const other = byId(id);
+      return other !== undefined && reaches(node, other);
+    };
+    return {
+      id: state.id,
+      version: process.image.split(':').at(-1) ?? '',
+      isWhole: isWhole(),
+      ...(node.isSecure && { isSecure: true as const }),
+      of: state.of,
+      isLinked: node.isLinked,
+      isElectable: isElectable(node),
+      follows: state.follows,
+      slots: [
+        ...(state.of === null ? slots.of(state.id) : []),
+        ...state.claimed.map((slot): Range => [slot, slot]),
+      ],
+      moving: Object.entries(state.moving).map(([slot, end]) => ({ slot: Number(slot), ...end })),
+      reaches: peers.filter(isReached).map(([id]) => shortId(id)),
+      lost: peers
+        .filter((peer) => !isReached(peer))
+        .map(([id, { ip, name }]): LostNode => {
+          const of = known.get(id)?.of ?? null;
+          const isFailed = (missedTicks.get(id) ?? electionTicks) >= electionTicks;
+          return { id, name, ip, isFailed, of, slots: of === null ? slots.of(id) : [] };
+        }),
+      ...outdated.get(state.id),
+    };
+  }
+
+  const connect: Connect = (ip): RedisNode => {
+    const found = async (): Promise<Node> => {
+      const node = up().find(({ process }) => process.ip === ip);
+      if (!node || node.process.hiddenTicks > 0) throw redisError('REDIS_UNREACHABLE', ip);
+      return node;
+    };
+    return {
+      ...refusing(
+        ...(['REPLICAOF not allowed in cluster mode', 'lead', 'copy', 'needCopies'] as const),
+        ...(['position', 'handOver'] as const),
+      ),
+      look: async () => factOf(await found()),
+      async meet(address) {
+        const node = await found();
+        const other = up().find(({ process }) => process.ip === address);
+        if (!other || other.isSecure !== node.isSecure) return;
+        delete node.state.forgotten[other.state.id];
+        delete other.state.forgotten[node.state.id];
+        introduce(node, other);
+        introduce(other, node);
+        for (const each of [node, other]) settleClaims(each);
+      },
+      async forget(id) {
+        const { state } = await found();
+        if (state.of === id) throw refuse("Can't forget my master!");
+        for (const [slot, { from, to }] of Object.entries(state.moving))
+          if (from === id || to === id) delete state.moving[Number(slot)];
+        delete state.peers[id];
+        state.forgotten[id] = ticks + forgetTicks;
+      },
+      async replicate(id) {
+        const node = await found();
+        const { state } = node;
+        // A primary that lost its slots copies its successor from the moment it hears of it.
+        follow();
+        const isEmpty = slots.of(state.id).length === 0 && Object.keys(state.keys).length === 0;
+        if (state.of === null && !isEmpty) throw refuse('to set a master the node must be empty');
+        Object.assign(node, { isLinked: false, linkedTick: undefined });
+        Object.assign(state, { of: id, follows: state.peers[id]?.ip, keys: {}, moving: {} });
+      },
+      async takeOver() {
+        const node = await found();
+        const before = byId(node.state.of);
+        if (!before) throw refuse('its master is down');
+        // One of them has heard of it when they are asked, and the other has not.
+        const unaware = ++takeovers % 2 ? before : node;
+        const { of, slots: own, isLinked, follows } = factOf(unaware);
+        outdated.set(unaware.state.id, { of, slots: own, isLinked, follows });
+        promote(node, before.state.id);
+        // It has all but the last moments, and need not copy everything.
+        Object.assign(before, { isLinked: true, linkedTick: ticks });
+      },
+      ...slotCommands({ slots, found, known, up, violations }),
+      configure: async () => void (await found()),
+      authorize: async () => void (await found()),
+      secure: async (isSecured) => void Object.assign(await found(), { isSecure: isSecured }),
+      close: () => undefined,
+    };
+  };
+
+  return {
+    connect,
+    owners: slots.owners,
+    isWhole,
+    violations: () => [...violations, ...(isWhole() ? client.lostKeys() : [])],
+    start(process) {
+      const { disk, name } = process;
+      disk['node'] ??= newNode(nextId(), name, keysOf(backupShards, process.share));
+      const state = disk['node'] as State;
+      state.follows = state.peers[state.of ?? '']?.ip ?? null;
+      known.set(state.id, state);
+      const node: Node = {
+        ...{ process, state, isSecure: isSecure(process.tls) },
+        ...{ isLinked: false, linkedTick: undefined },
+      };
+      nodes.set(name, node);
+      if (disk['isAdopted'] === undefined) return undefined;
+      // It runs already, and all who know it reach it.
+      delete disk['isAdopted'];
+      Object.assign(node, { isLinked: true, linkedTick: ticks });
+      for (const other of nodes.values()) {
+        if (other === node || !(other.state.id in state.peers)) continue;
+        introduce(node, other);
+        introduce(other, node);
+      }
+      return undefined;
+    },
+    diskOf(name, answers) {
+      const said = answers[name];
+      if (!said?.ok) return undefined;
+      const { id, of, slots: own, lost, moving } = said.value;
+      for (const [first, last] of own) slots.give(first, last, id);
+      const others = Object.entries(answers).flatMap(([other, answer]) =>
+        answer.ok ? [[answer.value.id, other]] : [],
+      );
+      const missed = lost.map((node) => [node.id, node.name]);
+      const peers = Object.fromEntries(
+        [...others, ...missed].map(([peer = '', other]) => [peer, { ip: '', name: other ?? '' }]),
+      );
+      const node: State = { ...newNode(id, name), of, peers };
+      for (const { slot, ...end } of moving) node.moving[slot] = end;
+      known.set(id, node);
+      return { node, isAdopted: true };
+    },
+    isReady: () => isWhole(),
+    tick(running) {
+      ticks += 1;
+      outdated.clear();
+      for (const [name, { process }] of nodes)
+        if (!running.includes(process) && process.frozenTicks === 0) nodes.delete(name);
+      gossip();
+      elect();
+      follow();
+      replicate();
+    },
+  };
+}

@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Connect } from '../client/client.ts';
+import { storyOf } from '../testing/scenario.ts';
+
+test('where most primaries are lost, the resource says how the newest replica of each takes over', async () => {
+  /** Of three replicas one is further than the others. */
+  const speaking =
+    (connect: Connect): Connect =>
+    (ip, options) => {
+      const node = connect(ip, options);
+      return {
+        ...node,
+        look: async () => ({ ...(await node.look()), offset: Number(ip.split('.').at(-1)) }),
+      };
+    };
+  const story = await storyOf({ shards: 3, replicas: 2 }, { speaking });
+  const facts = await story.facts();
+  const running = story.node.running().map((process, index) => ({ process, fact: facts[index] }));
+  const lost = running.filter(({ fact }) => fact?.of === null).slice(0, 2);
+  for (const { process } of lost) process.frozenTicks = Number.POSITIVE_INFINITY;
+  const { blocked } = await story.live(40);
+  const heirs = lost.map(({ fact: primary }) => {
+    const replicas = running.filter(({ fact }) => fact?.of === primary?.id);
+    const offsetOf = ({ process }: (typeof running)[number]) => Number(process.ip.split('.').at(-1));
+    return replicas.sort((a, b) => offsetOf(b) - offsetOf(a))[0]?.process.name;
+  });
+  assert.equal(heirs.length, 2);
+  for (const heir of heirs)
+    assert.ok(
+      blocked?.action.includes(`kubectl -n default exec ${heir} -- redis-cli cluster failover takeover`),
+    );
+});
+
+test('where no node answers, the resource says why', async () => {
+  let refusal: string | undefined;
+  const speaking =
+    (connect: Connect): Connect =>
+    (ip, options) => {
+      const node = connect(ip, options);
+      return {
+        ...node,
+        async look() {
+          if (refusal) throw new Error(refusal);
+          return node.look();
+        },
+      };
+    };
+  const story = await storyOf({ shards: 3, replicas: 0 }, { speaking });
+  refusal = 'WRONGPASS invalid username-password pair';
+  const { message } = await story.live(2);
+  assert.match(message, /waiting for the answer of example-1, .*WRONGPASS/);
+});

@@ -1,0 +1,102 @@
+import type { Step } from '../../../reconciler/contract.ts';
+import { hasSlot, type Range, slotCount } from '../facts.ts';
+import { isLiving, type LivingNode, type Node, type Ring } from '../topology.ts';
+import type { AssignSlots, Follow, Forget, HandOver, Inherit, Meet, MoveSlots, Spared } from './index.ts';
+
+/** Makes the steps of a plan that are about nodes of Redis. Pure. */
+
+const endOf = ({ id, pod }: LivingNode) => ({ id, ip: pod.ip ?? '' });
+
+export function meet({ anchor, apart }: Ring, why: string): Step[] {
+  if (!anchor?.pod.ip) return [];
+  const args: Meet = { at: endOf(anchor), others: apart.filter(({ pod }) => pod.ip !== null).map(endOf) };
+  return [{ step: 'meet', subject: anchor.name, why, args }];
+}
+
+/** Spreads all slots evenly over these nodes. */
+export function spreadSlots(primaries: LivingNode[], why: string): Step {
+  const start = (index: number) => Math.round((index * slotCount) / primaries.length);
+  const shares = primaries.map((_, index): Range[] => [[start(index), start(index + 1) - 1]]);
+  return assignSlots(primaries, shares, why);
+}
+
+/** The slots between those of these nodes: each goes to who has the one before, so that ranges stay long. */
+export function fillSlots(primaries: LivingNode[], free: Range[], why: string): Step {
+  const beside = ([first, last]: Range) => (first > 0 ? first - 1 : last + 1);
+  const shares = primaries.map(({ slots }) => free.filter((range) => hasSlot(slots, beside(range))));
+  return assignSlots(primaries, shares, why);
+}
+
+/** Each of these nodes gets its share of slots that nobody has. */
+export function assignSlots(primaries: LivingNode[], shares: Range[][], why: string): Step {
+  const args: AssignSlots = {
+    primaries: primaries.map(({ name, id, pod }, index) => ({
+      ...{ name, id, ip: pod.ip ?? '' },
+      slots: shares[index] ?? [],
+    })),
+  };
+  return { step: 'assignSlots', why, args };
+}
+
+/** Gives a primary the slots of one that never comes back, and whose keys nobody has. */
+export function inherit(heir: LivingNode, lost: Node, why: string): Step {
+  const args: Inherit = { ip: heir.pod.ip ?? '', id: heir.id, of: lost.id };
+  return { step: 'inherit', subject: heir.name, why, args, disruptive: true };
+}
+
+export function follow(node: LivingNode, primary: Node, why: string): Step {
+  const args: Follow = { ip: node.pod.ip ?? '', id: node.id, of: primary.id };
+  return { step: 'follow', subject: node.name, why, args, disruptive: true };
+}
+
+export function handOver(heir: LivingNode, why: string): Step {
+  const args: HandOver = { ip: heir.pod.ip ?? '', id: heir.id };
+  return { step: 'handOver', subject: heir.name, why, args, disruptive: true };
+}
+
+export function forget(
+  { nodes }: Ring,
+  { id, name }: Node,
+  why: string,
+  evidence: Partial<Spared> = {},
+): Step {
+  const ips = nodes.filter((node) => node.id !== id && isLiving(node)).flatMap(({ pod }) => pod?.ip ?? []);
+  const args: Forget & Partial<Spared> = { id, ips, ...evidence };
+  return { step: 'forget', subject: name, why, args, disruptive: true };
+}
+
+export function moveSlots(
+  { shards }: Ring,
+  from: LivingNode,
+  to: LivingNode[],
+  slots: Range[],
+  why: string,
+): Step {
+  const others = shards
+    .map(({ primary }) => primary)
+    .filter((node) => node.id !== from.id && !(to.length === 1 && node.id === to[0]?.id))
+    .flatMap(({ pod }) => pod?.ip ?? []);
+  const args: MoveSlots = { from: endOf(from), to: to.map(endOf), slots, others };
+  return { step: 'moveSlots', subject: from.name, why, args, disruptive: true };
+}
+
+/** Take the member away only where it still has no slots, and all primaries find all slots served. */
+export const spared = ({ shards }: Ring, { id, pod }: Node): Spared => ({
+  spared: {
+    ...{ id, ip: pod?.ip ?? null },
+    asked: shards.flatMap(({ primary }) => (primary.id === id ? [] : (primary.pod?.ip ?? []))),
+  },
+});
+
+/** The last so many slots of these. */
+export function lastOf(slots: Range[], count: number): Range[] {
+  const taken: Range[] = [];
+  let left = count;
+  for (const [first, last] of slots.toReversed()) {
+    if (left <= 0) break;
+    const from = Math.max(first, last - left + 1);
+    taken.unshift([from, last]);
+    left -= last - from + 1;
+  }
+  return taken;
+}

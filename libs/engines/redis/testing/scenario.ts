@@ -1,0 +1,111 @@
+import type { z } from 'zod';
+import { messageOf } from '../../../errors/catalogue.ts';
+import { resourceTypeOf } from '../../../kube/definition.ts';
+import { type KubeObject, labels, resourceTypes } from '../../../kube/object.ts';
+import { type Process, simulatedNode } from '../../../members/simulator/node.ts';
+import type { Engine, Plan, Step } from '../../../reconciler/contract.ts';
+import { decide } from '../../../reconciler/decide.ts';
+import type { Connect } from '../client/client.ts';
+import { redisBy } from '../index.ts';
+import { groupLikeness } from '../primary/simulator.ts';
+import { primaryRole } from '../primary/steps/plan.ts';
+import { redisSpec } from '../resource.ts';
+import { redisLikeness } from '../simulator/simulator.ts';
+
+type Given = z.input<typeof redisSpec>;
+
+/** What stands in the way in a story: a step that is refused, a process that cannot start, a server that says no. */
+interface Hindrances {
+  refuses?(step: Step): string | undefined;
+  lastWords?(process: Process, pod: KubeObject | undefined): string | undefined;
+  speaking?(connect: Connect): Connect;
+}
+
+const key = { engine: 'redis', namespace: 'default', name: 'example' };
+
+/** One story of a cluster in a simulated world, told step by step, from the time when all is well. */
+export async function storyOf(
+  given: Given,
+  { refuses, lastWords, speaking = (connect) => connect }: Hindrances = {},
+) {
+  const isFound = ({ metadata }: KubeObject) => metadata.labels?.[labels.role] === primaryRole;
+  const group = groupLikeness({
+    disks: () => node.disks(),
+    isOpen: () => true,
+    found: () => node.kube.kept(resourceTypes.pod).find(isFound)?.metadata.name,
+  });
+  const likeness = given.shards === 1 ? group : redisLikeness();
+  const { start } = likeness;
+  likeness.start = (process) =>
+    lastWords?.(
+      process,
+      node.kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === process.name),
+    ) ?? start(process);
+  const node = simulatedNode('redis', likeness);
+  const engine = redisBy(speaking(likeness.connect), node.nowMs) as Engine;
+  const type = resourceTypeOf(engine.resource);
+  const { signal } = new AbortController();
+  const { namespace, name } = key;
+  const metadata = { namespace, name, uid: 'uid-of-the-resource', annotations: {} };
+  const resource = { apiVersion: `${type.group}/${type.version}`, kind: type.kind, metadata };
+  node.kube.put(type, { ...resource, spec: redisSpec.parse({ version: '7.0.15', ...given }) });
+
+  /** One pass: its plan, and how its steps failed. */
+  async function pass(): Promise<{ plan: Plan; errors: string[] }> {
+    const found = await node.kube.get(type, namespace, name);
+    const facts = JSON.parse(
+      JSON.stringify(await engine.observe({ key, kube: node.kube, resource: found, signal })),
+    );
+    const { plan } = decide(engine, { spec: found?.['spec'], deleting: false, facts, nowMs: node.nowMs() });
+    const errors: string[] = [];
+    for (const step of plan.steps) {
+      try {
+        const refusal = refuses?.(step);
+        if (refusal !== undefined) throw new Error(refusal);
+        const done = await engine.steps[step.step]?.(step.args, { key, kube: node.kube, signal });
+        if (done?.outcome === 'moved') break;
+      } catch (error) {
+        errors.push(messageOf(error));
+        if (!step.independent) break;
+      }
+    }
+    return { plan, errors };
+  }
+
+  const story = {
+    ...{ node, likeness, pass },
+    /** With one shard: the primary takes writes, and so many replicas copy it. */
+    isWhole: group.isWhole,
+    pods: () => node.kube.kept(resourceTypes.pod),
+    /** What every node says of itself. */
+    facts: () =>
+      Promise.all(node.running().map(({ ip }) => likeness.connect(ip, { timeoutMs: 0, signal }).look())),
+    podNamed: (wanted: string) => story.pods().find((pod) => pod.metadata.name === wanted),
+    /** Time passes, with a pass in each of so many moments. Answers the last plan. */
+    async live(moments: number): Promise<Plan> {
+      let last = await pass();
+      for (let count = 1; count < moments; count++) {
+        node.tick();
+        last = await pass();
+      }
+      return last.plan;
+    },
+    /** Until nothing is left to be done. */
+    async settle(): Promise<void> {
+      for (let count = 0; count < 300; count++) {
+        const { reason, steps } = await story.live(2);
+        if (reason === 'Healthy' && steps.length === 0) return;
+      }
+      const { reason, message } = await story.live(1);
+      throw new Error(`it does not become well: ${reason}: ${message}`);
+    },
+    async edit(change: Partial<Given>): Promise<void> {
+      for (const each of node.kube.kept(type)) {
+        each['spec'] = redisSpec.parse({ ...(each['spec'] as Given), ...change });
+        await node.kube.patch(type, namespace, name, {});
+      }
+    },
+  };
+  await story.settle();
+  return story;
+}

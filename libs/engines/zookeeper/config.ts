@@ -1,0 +1,47 @@
+import type { z } from 'zod';
+import { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
+
+/** `spec.config`: ZooKeeper's own settings, as in zoo.cfg. Pure. */
+
+type Settings = Record<string, unknown>;
+
+/** Settings that Quorate makes itself; with another value members would lose each other, or confirmed writes. */
+const own = new Set([
+  ...['dataDir', 'dataLogDir', 'clientPort', 'clientPortAddress', 'dynamicConfigFile', 'peerType'],
+  ...['reconfigEnabled', 'standaloneEnabled', 'quorumListenOnAllIPs', 'electionAlg', 'electionPortBindRetry'],
+  ...['forceSync', 'skipACL', 'configBackwardCompatibilityMode', '4lw.commands.whitelist'],
+  ...[
+    'secureClientPort',
+    'secureClientPortAddress',
+    'client.portUnification',
+    'sslQuorum',
+    'portUnification',
+  ],
+  ...['ssl.clientAuth', 'ssl.quorum.hostnameVerification', 'leaderServes', 'snapshot.trust.empty'],
+]);
+
+const isOwn = (name: string): boolean =>
+  own.has(name) ||
+  /^(server|group|weight|admin|DigestAuthenticationProvider|ssl\.(quorum\.)?(key|trust)Store)\./.test(name);
+
+export function checkSettings(settings: Settings, context: z.RefinementCtx): void {
+  for (const [name, value] of Object.entries(settings)) {
+    const message = problemOf(name, value);
+    if (message !== undefined) context.addIssue({ code: 'custom', path: [name], message });
+  }
+}
+
+function problemOf(name: string, value: unknown): string | undefined {
+  if (isOwn(name)) return 'Quorate sets this itself: remove it';
+  if (name === 'jute.maxbuffer')
+    return 'is for Java: set JAVA_TOOL_OPTIONS in spec.pod.env to -Djute.maxbuffer=…';
+  if (!/^[A-Za-z][A-Za-z0-9_.]*$/.test(name)) return 'is no setting of ZooKeeper';
+  return propertyProblem(value);
+}
+
+/** As zoo.cfg has them. */
+export const configText = (settings: Settings = {}): string =>
+  Object.entries(settings)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, value]) => propertyLine(name, value))
+    .join('');

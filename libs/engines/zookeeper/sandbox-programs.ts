@@ -1,0 +1,21 @@
+import { join } from 'node:path';
+import type { Downloads, Servers } from '../../reconciler/sandbox-programs.ts';
+
+const folder = join(import.meta.dirname, 'sandbox');
+
+export const downloads: Downloads = {
+  lists: Object.fromEntries(
+    ['3.8.6', '3.9.6'].map((version) => [version, join(folder, `${version}.sha256`)]),
+  ),
+  // As in its own image.
+  folders: (version) => ({ [`/apache-zookeeper-${version}-bin/lib`]: '.', '/conf': join(folder, 'conf') }),
+};
+
+export const servers: Servers = {
+  image: 'zookeeper',
+  packages: ['default-jre-headless'],
+  releases: {},
+  downloads,
+  versionCommand: ['java', '-version'],
+  scripts: [],
+};

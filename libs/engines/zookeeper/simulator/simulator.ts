@@ -1,0 +1,190 @@
+import type { Connect as ConnectTo } from '../../../members/define-engine.ts';
+import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
+import type { Disk, Process } from '../../../members/simulator/node.ts';
+import type { ZookeeperServer } from '../client/client.ts';
+import { zookeeperError } from '../errors.ts';
+import type { ZookeeperSaid } from '../facts.ts';
+
+/**
+ * ZooKeeper in small, for simulated worlds: who votes, who leads, and what becomes of writes. Clients write all the time, and know
+ * what was confirmed.
+ */
+
+/** What a server keeps on its volume. */
+interface Data {
+  id: string;
+  /** Who votes, as it knows it; and the number of that configuration. */
+  voters: string[];
+  configuration: number;
+  /** The numbers of the writes that it has, in order. */
+  writes: number[];
+}
+
+interface Server {
+  process: Process;
+  data: Data;
+  /** It has found a leader, and has its data. */
+  serves: boolean;
+}
+
+export interface ZookeeperLikeness extends FamiliarLikeness<ZookeeperSaid> {
+  connect: ConnectTo<ZookeeperServer>;
+  /** Confirmed writes that a leader lacks, and ids that two members have. */
+  violations(): string[];
+  /** The names of those that vote, where there is a leader. */
+  voters(): string[];
+}
+
+const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | undefined;
+
+const namesIn = (lines: string[]): string[] => lines.map((line) => /=([^.]+)/.exec(line)?.[1] ?? '').sort();
+
+/** Whether the second one hears the first, as their configurations say of TLS. */
+function isHeard({ process: one }: Server, { process: other }: Server): boolean {
+  const says = ({ command }: Process, line: string) => command[2]?.includes(`\n${line}\n`) === true;
+  if (says(one, 'sslQuorum=true')) return says(other, 'sslQuorum=true') || says(other, 'sslQuorum=false');
+  return !says(other, 'portUnification=false');
+}
+
+/** `disks`: what the volumes keep that are there to stay. */
+export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map()): ZookeeperLikeness {
+  let servers: Server[] = [];
+  let leader: Server | undefined;
+  let given = 0;
+  const confirmed = new Set<number>();
+  const violations: string[] = [];
+
+  const isUp = ({ process }: Server) => process.frozenTicks === 0;
+
+  /** Those that are up, vote by the newest configuration that one of them knows, and are a majority of it. */
+  function majority(): Server[] {
+    const up = servers.filter(isUp);
+    const isVoter = ({ process, data }: Server) => data.voters.includes(process.name);
+    const newest = up.filter(isVoter).sort((a, b) => b.data.configuration - a.data.configuration)[0];
+    const voters = newest?.data.voters ?? [];
+    const present = up.filter(({ process }) => voters.includes(process.name));
+    return present.length * 2 > voters.length ? present : [];
+  }
+
+  function elect(): void {
+    const voters = majority();
+    if (leader && voters.includes(leader)) return;
+    for (const server of servers) server.serves = false;
+    const [best] = voters.sort((a, b) => b.data.writes.length - a.data.writes.length);
+    leader = best;
+    if (!leader) return;
+    const newest = voters.toSorted((a, b) => b.data.configuration - a.data.configuration)[0] ?? leader;
+    Object.assign(leader.data, {
+      voters: newest.data.voters,
+      configuration: Math.max(1, newest.data.configuration),
+    });
+    judge(leader);
+  }
+
+  function judge({ process, data }: Server): void {
+    const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.writes ?? []));
+    const missing = [...confirmed].filter((number) => !data.writes.includes(number));
+    // What no volume has any more is nobody's fault, and not to be found again.
+    for (const number of missing) confirmed.delete(number);
+    const lost = missing.filter((number) => kept.has(number));
+    if (lost.length > 0) violations.push(`${process.name} leads without the confirmed writes ${lost.join()}`);
+    const ids = servers.filter((each) => data.voters.includes(each.process.name)).map((each) => each.data.id);
+    if (new Set(ids).size < ids.length) violations.push(`members have the same id: ${ids.join()}`);
+  }
+
+  const copyTo = ({ data }: Server, from: Data) => {
+    const { voters, configuration, writes } = structuredClone(from);
+    Object.assign(data, { voters, configuration, writes });
+  };
+
+  /** Each write reaches the leader and just as many others as it takes; now and then, all. */
+  function write(): void {
+    if (!leader) return;
+    const { data } = leader;
+    const others = servers.filter((each) => isUp(each) && each !== leader);
+    for (const server of others) {
+      copyTo(server, data);
+      server.serves = true;
+    }
+    leader.serves = true;
+    data.writes.push(++given);
+    const voting = others.filter(({ process }) => data.voters.includes(process.name));
+    const needed = Math.floor(data.voters.length / 2);
+    const first = given % Math.max(1, voting.length);
+    const ordered = [...voting.slice(first), ...voting.slice(0, first)];
+    for (const server of ordered.slice(0, needed)) copyTo(server, data);
+    if (voting.length >= needed) confirmed.add(given);
+  }
+
+  function at(ip: string): Server {
+    const server = servers.find(({ process }) => process.ip === ip);
+    if (!server || !isUp(server) || server.process.hiddenTicks > 0)
+      throw zookeeperError('ZOOKEEPER_UNREACHABLE', ip);
+    if (!server.serves) throw zookeeperError('ZOOKEEPER_LEADERLESS', ip);
+    return server;
+  }
+
+  return {
+    violations: () => violations,
+    voters: () => leader?.data.voters ?? [],
+    start(process) {
+      const [id = '', , ...lines] = process.command.slice(4);
+      process.disk['data'] ??= {
+        ...{ id, voters: namesIn(lines), configuration: 0, writes: [] },
+      } satisfies Data;
+      const data = dataOf(process.disk) as Data;
+      // Of one that was observed: it goes on.
+      const role = process.disk['role'];
+      delete process.disk['role'];
+      const server = { process, data, serves: role !== undefined };
+      servers = [...servers.filter((each) => each.process.name !== process.name), server];
+      if (role === 'leader') leader = server;
+      return undefined;
+    },
+    isReady: (process) => servers.some((each) => each.process === process && each.serves),
+    tick(running) {
+      const names = new Set(running.map(({ name }) => name));
+      servers = servers.filter(({ process }) => names.has(process.name) || process.frozenTicks > 0);
+      // Of one that stands still, the pod may have been replaced long ago.
+      const up = servers.filter(isUp);
+      for (const one of up)
+        for (const other of up)
+          if (!isHeard(one, other))
+            violations.push(`${other.process.name} does not hear ${one.process.name}`);
+      elect();
+      write();
+    },
+    diskOf(name, answers) {
+      const said = answers[name];
+      if (!said?.ok) return undefined;
+      const { voters, configuration, role } = said.value;
+      const number = Number.parseInt(configuration, 16);
+      return { data: { id: name, voters, configuration: number, writes: [] } satisfies Data, role };
+    },
+    connect: (ip) => ({
+      async look() {
+        const server = at(ip);
+        const { voters, configuration } = server.data;
+        return {
+          version: server.process.image.split(':').at(-1) ?? '',
+          role: server === leader ? 'leader' : 'follower',
+          voters,
+          configuration: configuration.toString(16).padStart(16, '0'),
+        };
+      },
+      async reconfigure(members, configuration) {
+        at(ip);
+        if (!leader || leader.data.configuration !== Number.parseInt(configuration, 16))
+          return 'its members have changed meanwhile';
+        const voters = namesIn(members);
+        const present = servers.filter((each) => each.serves && isUp(each));
+        const isMajority = (names: string[]) =>
+          present.filter(({ process }) => names.includes(process.name)).length * 2 > names.length;
+        if (!isMajority(voters) || !isMajority(leader.data.voters)) return 'too few have all data yet';
+        Object.assign(leader.data, { voters, configuration: leader.data.configuration + 1 });
+        for (const server of present) if (server !== leader) copyTo(server, leader.data);
+        return undefined;
+      },
+    }),
+  };
+}

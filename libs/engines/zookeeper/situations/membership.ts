@@ -1,0 +1,139 @@
+import { passwordLine } from '../../../members/auth/password.ts';
+import { isKept, type PodFact } from '../../../members/facts/facts.ts';
+import { votersNotedBy } from '../../../members/situations/state.ts';
+import {
+  createMember,
+  deleteClaim,
+  deletePod,
+  recordNotes,
+  recordNumber,
+} from '../../../members/steps/plan.ts';
+import { claimOf, highestNumber, type Situation } from '../../../members/world.ts';
+import type { Step } from '../../../reconciler/contract.ts';
+import { nextNumber, voterLine } from '../ids.ts';
+import type { Reconfigure, Voteless } from '../steps/index.ts';
+import { byNumber, numberIn, type Voting, type World } from '../topology.ts';
+
+/**
+ * Who votes. A member begins without a vote, and gets one when it has all data. Who is lost keeps its vote until another member
+ * takes its place, both in one change: so there is never one less that could be lost.
+ */
+
+/** While nobody can tell whether it is done, all are noted that may have a vote. */
+function reconfigure(
+  world: World,
+  { ips, configuration, voters: before }: Voting,
+  voters: string[],
+  why: string,
+): Step[] {
+  const { notes, cluster, template, pods } = world;
+  // Others may not know the password of now.
+  const password = template.config?.text.split('\n').find((line) => line.startsWith(passwordLine));
+  const knows = pods.find(({ ip, config }) => ips.includes(ip ?? '') && config?.includes(password ?? ''));
+  const either = [...new Set([...before, ...voters])].sort();
+  const members = voters
+    .map((name) => numberIn(world, name))
+    .sort((a, b) => a - b)
+    .map((number) => voterLine(cluster, number));
+  const args: Reconfigure = { ip: knows?.ip ?? ips[0] ?? '', configuration, members };
+  return [
+    ...(notes && notes.voters?.join() !== either.join()
+      ? [recordNotes(world, { ...notes, voters: either }, `${either.join(', ')} may vote from now on`)]
+      : []),
+    { step: 'reconfigure', why, args },
+  ];
+}
+
+/** Its pod and claim go. Where it got a vote meanwhile, they stay. */
+function dismiss(world: World, pod: PodFact, { ips }: Voting, why: string): Step[] {
+  const { name } = pod;
+  const evidence: Voteless = { voteless: { name, ips } };
+  const claim = claimOf(world, numberIn(world, name));
+  return [
+    { ...deletePod(pod, why, evidence), disruptive: true },
+    ...(isKept(claim) && claim ? [deleteClaim(claim, why, evidence)] : []),
+  ];
+}
+
+/** It has no vote, so nobody misses it, whether it serves or not. */
+export const dismissing: Situation<World> = {
+  reason: 'Leaving',
+  decide(world) {
+    const { pods, voting, template } = world;
+    const staying = pods.filter(({ deleting }) => !deleting).sort(byNumber(world));
+    if (!voting || staying.length <= template.members) return undefined;
+    const pod = staying.findLast(({ name }) => !voting.voters.includes(name));
+    if (!pod) return undefined;
+    const why = `${pod.name}: ${staying.length} members, ${template.members} wanted, and it has no vote`;
+    return { message: why, steps: dismiss(world, pod, voting, why), requeueAfterMs: 500 };
+  },
+};
+
+/** Members without a majority cannot say who votes, so it is noted while they can. */
+export const votersNoted = votersNotedBy<World>(({ voting }) => voting?.voters);
+
+/** All members serve. */
+export const joining: Situation<World> = {
+  reason: 'Joining',
+  decide(world) {
+    const { pods, voting } = world;
+    const names = pods.map(({ name }) => name);
+    const joiner = names.find((name) => !voting?.voters.includes(name));
+    if (!voting || joiner === undefined) return undefined;
+    const staying = voting.voters.filter((name) => names.includes(name));
+    const gone = voting.voters.filter((name) => !names.includes(name));
+    const instead = gone.length > 0 ? ` in place of ${gone.join(', ')}, whose data is gone` : '';
+    const why = `${joiner}: it has all data, so it votes${instead}`;
+    return {
+      message: why,
+      about: [joiner],
+      steps: reconfigure(world, voting, [...staying, joiner], why),
+      requeueAfterMs: 500,
+    };
+  },
+};
+
+/** One joins at a time. It looks for those that have a vote. */
+export const growing: Situation<World> = {
+  reason: 'Growing',
+  decide(world) {
+    const { pods, voting, template } = world;
+    if (!voting || pods.length >= template.members) return undefined;
+    const present = pods.map(({ name }) => numberIn(world, name));
+    const taken = [...present, ...voting.voters.map((name) => numberIn(world, name))];
+    const next = nextNumber(highestNumber(world), taken);
+    const why = `${pods.length} members, ${template.members} wanted`;
+    return {
+      message: why,
+      steps: [...recordNumber(world, next), ...createMember(world, next, present, why)],
+      requeueAfterMs: 500,
+    };
+  },
+};
+
+/** The last one loses its vote, but never the leader; then it is dismissed. So do those whose data is gone and whom nobody replaces. */
+export const leaving: Situation<World> = {
+  reason: 'Leaving',
+  decide(world) {
+    const { pods, voting, template, facts } = world;
+    if (!voting) return undefined;
+    const isFollower = ({ name }: PodFact) => {
+      const said = facts.members[name];
+      return said?.ok === true && said.value.role === 'follower';
+    };
+    const isSurplus = pods.length > template.members;
+    const last = isSurplus ? pods.toSorted(byNumber(world)).findLast(isFollower) : undefined;
+    const voters = voting.voters.filter(
+      (name) => name !== last?.name && pods.some((pod) => pod.name === name),
+    );
+    if (voters.length === voting.voters.length || voters.length === 0) return undefined;
+    const out = voting.voters.filter((name) => !voters.includes(name)).join(', ');
+    const why = `${out}: no vote any more, as ${template.members} members are wanted`;
+    return {
+      message: why,
+      ...(last && { about: [last.name] }),
+      steps: reconfigure(world, voting, voters, why),
+      requeueAfterMs: 500,
+    };
+  },
+};

@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { etcdResourceType as type } from '../../engines/etcd/resource.ts';
+import { clusterOf } from '../../engines/etcd/testing/cluster.ts';
+import { isError } from '../../errors/catalogue.ts';
+import { createMemoryKube } from '../../kube/memory-kube.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { applyAsForeseen } from './as-forecast.ts';
+import { foreseeEdit } from './forecast.ts';
+
+/** An edit from three members to five that was shown, and the cluster as it is from then on. */
+async function shownEdit() {
+  const { key, node, engine, observe } = await clusterOf();
+  const { kube, nowMs: now } = node;
+  const { resource } = await observe();
+  assert.ok(resource);
+  const dryKube = createMemoryKube();
+  dryKube.put(type, resource);
+  const found: { onLook?: () => void } = {};
+  const looked: Engine['observe'] = (context) => {
+    found.onLook?.();
+    return engine.observe(context);
+  };
+  // As a file that was read from the API, and edited.
+  const object = { ...resource, spec: { ...(resource['spec'] as object), size: 5 }, status: { size: 3 } };
+  const manifest = { engine: { ...engine, observe: looked } as Engine, key, object };
+  const { signal } = new AbortController();
+  const looking = { kube, dryKube, now, signal };
+  const shown = await foreseeEdit(looking, manifest);
+  const before = kube.writes.length;
+  return {
+    ...{ found, node },
+    written: () => kube.writes.slice(before),
+    apply: () => applyAsForeseen(kube, () => foreseeEdit(looking, manifest), manifest, shown),
+    /** Something is written to the resource, e.g. its status. */
+    touch: () => kube.patchStatus(type, key.namespace, key.name, { status: { phase: 'Running' } }),
+    present: () => kube.get(type, key.namespace, key.name),
+  };
+}
+
+test('what was shown is written as kubectl apply does, also where a status came in between', async () => {
+  const { found, written, apply, touch, present } = await shownEdit();
+  let looks = 0;
+  found.onLook = () => {
+    if (looks++ === 0) void touch();
+  };
+  await apply();
+  assert.deepEqual([looks, written()], [2, ['patch EtcdCluster example', 'patch EtcdCluster example']]);
+  const { metadata, spec } = (await present()) ?? assert.fail();
+  assert.deepEqual(spec, { size: 5, version: '3.4.23' });
+  assert.equal(
+    metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'],
+    '{"apiVersion":"etcd.database.coreos.com/v1beta2","kind":"EtcdCluster","metadata":{"annotations":{},"name":"example","namespace":"default"},"spec":{"size":5,"version":"3.4.23"}}\n',
+  );
+});
+
+test('nothing is written where something else would be done by then', async () => {
+  const { node, written, apply } = await shownEdit();
+  for (const process of node.running()) if (process.name === 'example-3') process.hiddenTicks = 1;
+  await assert.rejects(apply(), (error) => isError(error, 'PLAN_OUTDATED'));
+  assert.deepEqual(written(), []);
+});

@@ -1,0 +1,138 @@
+import { isError, QuorateError } from '../../errors/catalogue.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import type { Kube } from '../../kube/kube.ts';
+import { isFields, mergePatch } from '../../kube/merge-patch.ts';
+import type { KubeObject } from '../../kube/object.ts';
+import { approvalAnnotations } from '../../reconciler/approval.ts';
+import { sortedJson } from '../../reconciler/digest.ts';
+import type { Manifest } from './manifest.ts';
+
+/** A resource as it would be after an edit. */
+export interface Edited {
+  resource: KubeObject;
+  /** The API has checked and completed it; if not, that was not allowed. */
+  isTried: boolean;
+}
+
+type Fields = Record<string, unknown>;
+type Patch = { metadata: Fields; spec: Fields };
+
+/**
+ * What `kubectl apply` would make of it, by a dry run: `dryKube` is connected for nothing else. Throws what the API
+ * refuses it with. Where only the right to try is missing, the edit is put together here.
+ */
+export async function tryEdit(
+  dryKube: Kube,
+  manifest: Manifest,
+  present: KubeObject | undefined,
+): Promise<Edited> {
+  const { namespace, name } = manifest.key;
+  const type = resourceTypeOf(manifest.engine.resource);
+  const wanted = noted(manifest);
+  const patch = applyPatch(wanted, present);
+  try {
+    const resource = present
+      ? await dryKube.patch(type, namespace, name, patch)
+      : await dryKube.create(type, wanted);
+    return { resource, isTried: true };
+  } catch (error) {
+    if (!isError(error, 'KUBE_FORBIDDEN')) throw explained(error, manifest);
+    return { resource: present ? (mergePatch(present, patch) as KubeObject) : wanted, isTried: false };
+  }
+}
+
+/** The API server quotes a regular expression where our schema says what to type. */
+function explained(error: unknown, { engine, object }: Manifest): unknown {
+  const issues =
+    isError(error, 'KUBE_INVALID') && engine.resource.spec.safeParse(object['spec']).error?.issues;
+  if (!issues || !/should match|must be of type/.test(error.message)) return error;
+  return new QuorateError(
+    'KUBE_INVALID',
+    issues.map(({ path, message }) => `${['spec', ...path].join('.')}: ${message}`).join('; '),
+  );
+}
+
+/**
+ * Writes the edit as `kubectl apply` does, where the resource is still the present one: else KUBE_CONFLICT, or KUBE_EXISTS
+ * where there was none.
+ */
+export async function writeEdit(
+  kube: Kube,
+  manifest: Manifest,
+  present: KubeObject | undefined,
+): Promise<KubeObject> {
+  const { namespace, name } = manifest.key;
+  const type = resourceTypeOf(manifest.engine.resource);
+  const wanted = noted(manifest);
+  if (!present) return kube.create(type, wanted);
+  const { metadata, ...patch } = applyPatch(wanted, present);
+  const { uid, resourceVersion } = present.metadata;
+  return kube.patch(type, namespace, name, { ...patch, metadata: { ...metadata, uid, resourceVersion } });
+}
+
+/** The name that `kubectl apply` writes under, so that it and we can go on from each other. */
+export const fieldManager = 'kubectl-client-side-apply';
+
+const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
+
+/** What the API sets by itself; a file that was read from it has that, too, as it was then. */
+const setByApi = new Set(['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields']);
+
+const notPatched = new Set([
+  'name',
+  'namespace',
+  'generateName',
+  'selfLink',
+  'finalizers',
+  'ownerReferences',
+  'deletionTimestamp',
+  'deletionGracePeriodSeconds',
+]);
+
+const setByUsers: string[] = [approvalAnnotations.approval, approvalAnnotations.approvedPlan];
+
+/** Without the notes of Quorate, which may be old in such a file: e.g. of which members' numbers are spent. */
+export const ownOf = ({ metadata }: Partial<KubeObject>): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(metadata?.annotations ?? {}).filter(
+      ([name]) => !name.startsWith('quorate.io/') || setByUsers.includes(name),
+    ),
+  );
+
+/** What is asked for, with the note that `kubectl apply` leaves of it, by which the next one knows what to remove. */
+function noted({ key: { namespace, name }, object }: Manifest): KubeObject {
+  const { status: _status, ...asked } = object;
+  const given = Object.entries(object.metadata).filter(([field]) => !setByApi.has(field));
+  const { [lastApplied]: _before, ...annotations } = ownOf(object);
+  const metadata = { ...Object.fromEntries(given), name, namespace, annotations };
+  const note = `${sortedJson({ ...asked, metadata })}\n`;
+  return { ...asked, metadata: { ...metadata, annotations: { ...annotations, [lastApplied]: note } } };
+}
+
+/**
+ * The merge patch that `kubectl apply` sends: what the file says, and what the file before it said and this one does
+ * not any more is removed. Pure.
+ */
+export function applyPatch(object: KubeObject, present: KubeObject | undefined): Patch {
+  // With all that is misspelt, so that the API can refuse it.
+  const meaning = ({ apiVersion, kind, status, metadata, ...rest }: Partial<KubeObject>): Fields => {
+    const others = Object.entries(metadata ?? {}).filter(
+      ([field]) => !setByApi.has(field) && !notPatched.has(field),
+    );
+    const own = { labels: metadata?.labels ?? {}, annotations: ownOf(metadata ? { metadata } : {}) };
+    return { ...rest, metadata: { ...Object.fromEntries(others), ...own }, spec: rest['spec'] ?? {} };
+  };
+  const before = JSON.parse(present?.metadata.annotations?.[lastApplied] ?? '{}') as Partial<KubeObject>;
+  const wanted = meaning(object);
+  return mergePatch(removals(meaning(before), wanted), wanted, true) as Patch;
+}
+
+/** `null` for each field that is gone. */
+function removals(before: Fields, wanted: Fields): Fields {
+  const entries = Object.entries(before).flatMap(([field, value]): [string, unknown][] => {
+    if (!(field in wanted)) return [[field, null]];
+    const other = wanted[field];
+    return isFields(value) && isFields(other) ? [[field, removals(value, other)]] : [];
+  });
+  return Object.fromEntries(entries);
+}

@@ -1,0 +1,115 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { engine as app } from '../../engines/app/index.ts';
+import { appSpec } from '../../engines/app/resource.ts';
+import { clusterOf } from '../../engines/etcd/testing/cluster.ts';
+import { redisBy } from '../../engines/redis/index.ts';
+import { groupLikeness } from '../../engines/redis/primary/simulator.ts';
+import { redisSpec } from '../../engines/redis/resource.ts';
+import { redisLikeness } from '../../engines/redis/simulator/simulator.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import { createMemoryKube } from '../../kube/memory-kube.ts';
+import { anyProgram } from '../../members/simulator/any-program.ts';
+import { simulatedNode } from '../../members/simulator/node.ts';
+import { storyWith } from '../../members/testing/scenario.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { foreseeEdit } from './forecast.ts';
+
+/** What is foreseen of a cluster that is looked at, where these members are silent in each look; and how often that was. */
+async function foreseenOf(...looks: string[][]) {
+  const { key, node, engine, observe } = await clusterOf();
+  const { kube, nowMs: now } = node;
+  const { resource: object } = await observe();
+  assert.ok(object);
+  let looked = 0;
+  const looking: Engine['observe'] = (context) => {
+    const silent = looks[looked++] ?? assert.fail('it is looked at once too often');
+    for (const process of node.running()) process.hiddenTicks = silent.includes(process.name) ? 1 : 0;
+    return engine.observe(context);
+  };
+  const manifest = { engine: { ...engine, observe: looking } as Engine, key, object };
+  const { signal } = new AbortController();
+  const { forecast, notes } = await foreseeEdit({ kube, dryKube: kube, now, signal }, manifest);
+  return { away: forecast.margin?.away, notes, looked };
+}
+
+test('a member that answers only the second time is not silent, and where all answer, they are asked once', async () => {
+  assert.deepEqual(await foreseenOf([]), { away: [], notes: [], looked: 1 });
+  assert.deepEqual(await foreseenOf(['example-3'], []), { away: [], notes: [], looked: 2 });
+});
+
+test('a member that does not answer twice is taken for silent, which is said', async () => {
+  const { away, notes, looked } = await foreseenOf(['example-3'], ['example-3']);
+  assert.deepEqual([away, looked], [['example-3'], 2]);
+  assert.match(notes.join(), /example-3: does not answer/);
+});
+
+type Told = ReturnType<typeof storyWith>;
+
+/** Redis as it is asked for, in a simulated world. */
+function redisOf(asked: object): Told {
+  const spec = redisSpec.parse({ version: '7.0.15', ...asked });
+  const likeness = spec.shards === 1 ? groupLikeness() : redisLikeness();
+  const node = simulatedNode('redis', likeness);
+  return storyWith(redisBy(likeness.connect, node.nowMs) as Engine, node, spec);
+}
+
+/** The steps that are foreseen for an edit of a cluster that is well, where it is well at the end, too. */
+async function stepsFor({ engine, node, nowMs, settle }: Told, edit: object) {
+  await settle();
+  const { kube } = node;
+  const type = resourceTypeOf(engine.resource);
+  const [present] = kube.kept(type);
+  assert.ok(present);
+  const { namespace = '', name } = present.metadata;
+  const dryKube = createMemoryKube();
+  dryKube.put(type, structuredClone(present));
+  const object = { ...present, spec: { ...(present['spec'] as object), ...edit } };
+  const key = { engine: engine.name, namespace, name };
+  const { signal } = new AbortController();
+  const { forecast } = await foreseeEdit({ kube, dryKube, now: nowMs, signal }, { engine, key, object });
+  assert.deepEqual([forecast.end, forecast.reason], ['rests', 'Healthy'], forecast.message);
+  return (step: string) => forecast.steps.flatMap((each) => (each.step === step ? [each.subject ?? ''] : []));
+}
+
+test('Redis: an upgrade hands over each shard once, and what is added gets nodes and slots', async () => {
+  const shards = { shards: 3, replicas: 1 };
+  const upgrade = await stepsFor(redisOf(shards), { version: '8.0.2' });
+  assert.equal(new Set(upgrade('setImage')).size, 6);
+  assert.equal(new Set(upgrade('handOver')).size, 3);
+  const grown = await stepsFor(redisOf(shards), { shards: 4 });
+  assert.deepEqual(grown('createPod'), ['example-7', 'example-8']);
+  assert.ok(grown('moveSlots').length > 0);
+  const copied = await stepsFor(redisOf(shards), { replicas: 2 });
+  assert.deepEqual(copied('createPod'), ['example-7', 'example-8', 'example-9']);
+  const ofOnePrimary = await stepsFor(redisOf({ shards: 1, replicas: 1 }), { version: '8.0.2' });
+  assert.deepEqual(ofOnePrimary('letLead'), ['example-2']);
+});
+
+test('App: the last member is restarted first, and the last one goes; claims grow', async () => {
+  const spec = appSpec.parse({ image: 'nginx:1', members: 3, storage: { size: '1Gi' } });
+  const foreseen = (edit: object) =>
+    stepsFor(storyWith(app as Engine, simulatedNode('app', anyProgram()), spec), edit);
+  const members = ['example-0', 'example-1', 'example-2'];
+  assert.deepEqual((await foreseen({ image: 'nginx:2' }))('setImage'), members.toReversed());
+  assert.deepEqual((await foreseen({ members: 4 }))('createPod'), ['example-3']);
+  assert.deepEqual((await foreseen({ members: 2 }))('deletePod'), ['example-2']);
+  assert.deepEqual((await foreseen({ storage: { size: '2Gi' } }))('growClaim'), members);
+});
+
+test('App: a command that is only in the edit is run in no pod', async () => {
+  for (const commands of [{}, { role: ['role'], leave: ['leave'] }]) {
+    const ran = new Set<string>();
+    const node = simulatedNode('app', {
+      ...anyProgram(),
+      exec(_, command) {
+        ran.add(command.join(' '));
+        return { exitCode: 0, output: '' };
+      },
+    });
+    const story = storyWith(app as Engine, node, appSpec.parse({ image: 'nginx:1', ...commands }));
+    const steps = await stepsFor(story, { members: 2, role: ['rm', 'this'], leave: ['rm', 'that'] });
+    assert.deepEqual(steps('deletePod'), ['example-2']);
+    assert.deepEqual([...ran], Object.keys(commands));
+  }
+});

@@ -1,0 +1,212 @@
+import { setImmediate } from 'node:timers/promises';
+import { currentObject } from '../../compat/objects.ts';
+import { presetReasons } from '../../controllers/preset/plan.ts';
+import { QuorateError } from '../../errors/catalogue.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import { type ClusterKey, formatKey } from '../../kube/key.ts';
+import type { Kube, ReadableKube } from '../../kube/kube.ts';
+import { mergePatch } from '../../kube/merge-patch.ts';
+import type { KubeObject } from '../../kube/object.ts';
+import { approveCommand, planHash, requiresApproval } from '../../reconciler/approval.ts';
+import type { StandingBlock } from '../../reconciler/blocked.ts';
+import type { Condition, Engine, Margin, Plan } from '../../reconciler/contract.ts';
+import { decide } from '../../reconciler/decide.ts';
+import { type Forecast, forecast } from '../../reconciler/forecast.ts';
+import { observeAhead } from '../../reconciler/observe-for-forecast.ts';
+import { whyUnfit } from '../../reconciler/spec-limits.ts';
+import { type Difference, differences } from '../timeline/differences.ts';
+import { tryEdit } from './edit.ts';
+import type { Manifest } from './manifest.ts';
+
+/** What an edit would do, before it is applied. */
+export interface Foreseen {
+  key: string;
+  edit: 'create' | 'change' | 'nothing' | 'delete';
+  /** Of the spec, with the defaults of both. */
+  changes: Change[];
+  /** What a reader must know to trust it rightly. */
+  notes: string[];
+  forecast: Omit<Forecast, 'blocked'>;
+  blocked: StandingBlock | undefined;
+  /** Absent for a deletion, and for a spec that is invalid. */
+  approval?: { hash: string; isRequired: boolean; command: string };
+}
+
+/** `field` is the path with dots, e.g. `spec.size`. */
+export type Change = Difference & { field: string };
+
+export interface Looking {
+  kube: ReadableKube;
+  /** All that is written to it is only tried. */
+  dryKube: Kube;
+  now: () => number;
+  signal: AbortSignal;
+}
+
+/** Looks at the cluster, and simulates from there on with the edited spec. Changes nothing. */
+export async function foreseeEdit(looking: Looking, manifest: Manifest): Promise<Foreseen> {
+  const { engine, key } = manifest;
+  const unfit = whyUnfit(manifest.object['spec']);
+  if (unfit) throw new QuorateError('SPEC_UNFIT', unfit);
+  const type = resourceTypeOf(engine.resource);
+  const present = await looking.kube.get(type, key.namespace, key.name, looking.signal);
+  const { resource, isTried } = await tryEdit(looking.dryKube, manifest, present);
+  const changes = differences(specOf(engine, present), specOf(engine, resource), ['spec']);
+  const edit = !present ? 'create' : changes.length > 0 ? 'change' : 'nothing';
+  const empty = Object.entries(manifest.object['spec'] ?? {}).filter(([, value]) => value === null);
+  const notes = [
+    ...(isTried ? [] : ['the API was not asked whether it takes the edit: there is no right to try']),
+    ...empty.map(
+      ([field]) =>
+        `spec.${field} has no value, so it is left out. To turn it on with its defaults, write "${field}: {}"`,
+    ),
+  ];
+  return foresee(looking, { engine, key, present, resource, edit, changes, notes });
+}
+
+/** The same for the deletion of a cluster. */
+export async function foreseeDeletion(looking: Looking, engine: Engine, key: ClusterKey): Promise<Foreseen> {
+  const type = resourceTypeOf(engine.resource);
+  const present = await looking.kube.get(type, key.namespace, key.name, looking.signal);
+  if (!present) throw new QuorateError('KUBE_REFUSED', `there is no ${formatKey(key)}`);
+  const rest = { resource: undefined, edit: 'delete', changes: [], notes: [] } as const;
+  return foresee(looking, { engine, key, present, ...rest });
+}
+
+interface Edit {
+  engine: Engine;
+  key: ClusterKey;
+  present: KubeObject | undefined;
+  /** As edited; `undefined` where it is deleted. */
+  resource: KubeObject | undefined;
+  edit: Foreseen['edit'];
+  changes: readonly Difference[];
+  notes: readonly string[];
+}
+
+async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
+  const { kube, now, signal } = looking;
+  const { engine, key, present, resource, edit, changes } = edited;
+  const observed = resource && withPresentCommands(engine, resource, present);
+  const { facts, objects } = await observeAhead(
+    engine,
+    { key, kube, resource: observed, signal },
+    present !== undefined,
+  );
+  const nowMs = now();
+  const given = (of: KubeObject | undefined) => ({
+    spec: of && (of['spec'] ?? {}),
+    deleting: of?.metadata.deletionTimestamp !== undefined,
+    facts,
+    nowMs,
+  });
+  if (present && resource) checkSight(present, decide(engine, given(present)).plan);
+  const { spec, plan } = decide(engine, given(resource));
+  const approval = resource &&
+    plan.reason !== 'InvalidSpec' && { approval: approvalOf(engine, resource, facts) };
+  if (plan.reason === presetReasons.taking) {
+    const filled = mergePatch(resource, plan.steps[0]?.args) as KubeObject;
+    const all = differences(specOf(engine, present), specOf(engine, filled), ['spec']);
+    const notes = [...edited.notes, plan.message];
+    return { ...(await foresee(looking, { ...edited, resource: filled, changes: all, notes })), ...approval };
+  }
+  const found =
+    plan.reason === 'InvalidSpec' || plan.reason === presetReasons.refused
+      ? asItIs(plan, engine.margin?.(facts))
+      : await forecast(engine, { spec, resource, facts, objects, nowMs }, withinLimit(signal));
+  if (!found) throw new QuorateError('PLAN_UNFORESEEN', plan.message);
+  const { blocked, ...rest } = found;
+  const since = sinceWhen(present, found.reason);
+  const away = found.margin?.away ?? [];
+  const silent = `${away.join(', ')}: does not answer; it is assumed that it stays so`;
+  return {
+    key: formatKey(key),
+    edit,
+    changes: changes.map((change) => ({ ...change, field: change.path.join('.') })),
+    notes: [...edited.notes, ...(away.length > 0 ? [silent] : [])],
+    forecast: rest,
+    blocked: blocked && { ...blocked, since },
+    ...approval,
+  };
+}
+
+/** So much CPU time a forecast may take, in seconds. That is enough for some hundred members. */
+const mostSeconds = 10;
+
+/** Lets others run between two moments of a simulation, and ends one that takes too long. */
+function withinLimit(signal: AbortSignal): () => Promise<void> {
+  const before = process.threadCpuUsage();
+  return async () => {
+    await setImmediate(undefined, { signal });
+    if (process.threadCpuUsage(before).user > mostSeconds * 1e6)
+      throw new QuorateError(
+        'PLAN_UNFORESEEN',
+        `it takes more than ${mostSeconds} s to simulate; kubectl apply needs no plan`,
+      );
+  };
+}
+
+function approvalOf(engine: Engine, resource: KubeObject, facts: unknown): NonNullable<Foreseen['approval']> {
+  const hash = planHash(engine, currentObject(resource), facts);
+  return { hash, isRequired: requiresApproval(resource), command: approveCommand(engine, resource, hash) };
+}
+
+/** An edit may be half typed, and nobody has applied it: so real pods are given only the commands that they get anyway. */
+function withPresentCommands(
+  { commandFields = [] }: Engine,
+  edited: KubeObject,
+  present: KubeObject | undefined,
+): KubeObject {
+  if (commandFields.length === 0) return edited;
+  const fieldsOf = (resource: KubeObject | undefined, areCommands: boolean) =>
+    Object.entries(resource?.['spec'] ?? {}).filter(([name]) => commandFields.includes(name) === areCommands);
+  return { ...edited, spec: Object.fromEntries([...fieldsOf(edited, false), ...fieldsOf(present, true)]) };
+}
+
+/** The forecast for a plan by which nothing is ever done. */
+function asItIs({ reason, message, status, blocked }: Plan, margin: Margin | undefined): Forecast {
+  return {
+    margin,
+    steps: [],
+    end: 'blocked',
+    reason,
+    message,
+    status,
+    blocked,
+    marginAtEnd: margin,
+    simulatedMs: 0,
+  };
+}
+
+/** Of an edited spec, what the engine understands, its defaults with it; else as it is written. */
+function specOf({ resource: { spec } }: Engine, resource: KubeObject | undefined): unknown {
+  if (!resource) return undefined;
+  const read = spec.safeParse(resource['spec']);
+  return read.success ? read.data : resource['spec'];
+}
+
+interface Status {
+  conditions?: Condition[];
+  blocked?: StandingBlock;
+}
+
+const statusOf = (resource: KubeObject | undefined) => (resource?.['status'] ?? {}) as Status;
+
+const conditionOf = (resource: KubeObject | undefined, type: string) =>
+  statusOf(resource).conditions?.find((condition) => condition.type === type);
+
+/** Where the workers reach the members and this machine does not, nothing could be foreseen but doom. */
+function checkSight(present: KubeObject, { status }: Plan): void {
+  const here = status?.conditions.find(({ type }) => type === 'Available');
+  if (here?.status !== 'False' || conditionOf(present, 'Available')?.status !== 'True') return;
+  throw new QuorateError(
+    'PLAN_UNFORESEEN',
+    `Quorate finds ${present.metadata.name} available, but its members do not answer here`,
+  );
+}
+
+function sinceWhen(present: KubeObject | undefined, reason: string): string {
+  const condition = conditionOf(present, 'Blocked');
+  const isSame = condition?.status === 'True' && condition.reason === reason;
+  return (isSame && statusOf(present).blocked?.since) || 'from when it is applied';
+}

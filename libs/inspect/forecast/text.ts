@@ -1,0 +1,78 @@
+import { blockedLines } from '../../reconciler/blocked.ts';
+import type { Margin } from '../../reconciler/contract.ts';
+import { type ForecastStep, spareOf } from '../../reconciler/forecast.ts';
+import type { Paint } from '../text/paint.ts';
+import { align } from '../text/table.ts';
+import type { Foreseen } from './forecast.ts';
+
+/** What an edit would do, for people: each step with what serves meanwhile, and where it ends. Pure. */
+export function forecastLines(foreseen: Foreseen, paint: Paint, wantsHash = false): string[] {
+  const { key, edit, changes, notes, forecast, blocked, approval } = foreseen;
+  const { steps, margin, marginAtEnd, reason, message, end } = forecast;
+  const what = {
+    create: 'is created',
+    delete: 'is deleted',
+    nothing: 'the edit changes nothing',
+    change: changes
+      .map(({ path, before, after }) => `${path.join('.')} ${told(before)} → ${told(after)}`)
+      .join(', '),
+  };
+  const narrowest = narrowestOf(forecast);
+  const endWord =
+    end === 'blocked' ? paint('red', 'Blocked') : end === 'rests' ? 'At the end' : 'Left unfinished';
+  return [
+    `${paint('bold', key)}: ${what[edit]}`,
+    ...(margin ? [`Now: ${marginText(margin)}`] : []),
+    ...notes.map((note) => `${paint('yellow', 'Note')}: ${note}`),
+    ...(steps.length > 0 ? ['', ...stepLines(steps, paint), ''] : ['No step would be taken.']),
+    ...(narrowest?.margin
+      ? [`Narrowest: ${marginText(narrowest.margin)}, from step ${steps.indexOf(narrowest) + 1} on`]
+      : []),
+    `${endWord}: ${reason}: ${message}${marginAtEnd ? `; ${marginText(marginAtEnd)}` : ''}`,
+    ...(blocked ? blockedLines(blocked).map((line) => `  ${line}`) : []),
+    ...(approval && (wantsHash || (approval.isRequired && edit !== 'nothing'))
+      ? approvalLines(approval)
+      : []),
+  ];
+}
+
+function approvalLines({ isRequired, hash, command }: NonNullable<Foreseen['approval']>): string[] {
+  const need = isRequired ? 'This resource requires approval' : 'No approval is required';
+  return [`${need}. Plan: ${hash}. To approve it:`, `  ${command}`];
+}
+
+/** The first step at which the fewest members can be lost, where that is fewer than now. */
+export function narrowestOf({ steps, margin }: Foreseen['forecast']): ForecastStep | undefined {
+  const narrowest = steps.reduce<ForecastStep | undefined>(
+    (least, step) => (spareIn(step) < spareIn(least) ? step : least),
+    undefined,
+  );
+  return margin && spareIn(narrowest) < spareOf(margin) ? narrowest : undefined;
+}
+
+const spareIn = (step: ForecastStep | undefined): number =>
+  step?.margin ? spareOf(step.margin) : Number.POSITIVE_INFINITY;
+
+/** "2 of 3 serve, 0 can be lost (away: example-2)" */
+export function marginText(margin: Margin): string {
+  const spare = spareOf(margin);
+  const rest = spare >= 0 ? `${spare} can be lost` : `${-spare} too few`;
+  const away = margin.away.length > 0 ? ` (away: ${margin.away.join(', ')})` : '';
+  return `${margin.serving} of ${margin.of} serve, ${rest}${away}`;
+}
+
+function stepLines(steps: readonly ForecastStep[], paint: Paint): string[] {
+  const rows = steps.map(({ reason, step, margin, why }, index) => [
+    `${index + 1}.`,
+    reason,
+    margin ? marginText(margin) : '',
+    `${step}: ${why}`,
+  ]);
+  return align(rows).map(([number = '', reason = '', margin = '', what = ''], index) => {
+    const spare = spareIn(steps[index]);
+    const colour = spare < 0 ? 'red' : spare === 0 ? 'yellow' : 'green';
+    return `  ${number}  ${paint('cyan', reason)}  ${paint(colour, margin)}  ${what}`.trimEnd();
+  });
+}
+
+const told = (value: unknown): string => (value === undefined ? 'unset' : JSON.stringify(value));

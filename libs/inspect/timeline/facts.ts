@@ -1,0 +1,109 @@
+import type { Paint } from '../text/paint.ts';
+import { type Difference, isFields, noAnswer, unanswered } from './differences.ts';
+import { clock, stepWords } from './lines.ts';
+import { type Change, pluralOf } from './objects.ts';
+import { bareName } from './subjects.ts';
+import { cut, fold, shown } from './text.ts';
+import type { Pass, StoryEntry } from './timeline.ts';
+
+/** The story for people first: a sentence for each fact that matters, and none for what follows from another. Pure. */
+
+export const factLines = (entry: StoryEntry, paint: Paint): string[] =>
+  factsIn(entry, paint).map((fact) => `${paint('dim', clock(entry.time))}  ${fact}`);
+
+export const factsIn = (entry: StoryEntry, paint: Paint): string[] =>
+  entry.type === 'change' ? changeFacts(entry, paint) : passFacts(entry, paint);
+
+function changeFacts(change: Change, paint: Paint): string[] {
+  const { object, differences, by, redeliveryOf } = change;
+  const name = paint('bold', object);
+  if (redeliveryOf !== undefined) return [`an event of ${name} was delivered again`];
+  if (change.change === 'deleted') return [`${name} ${paint('red', 'is gone')}`];
+  const isResource = pluralOf(object.split('/')[0] ?? '') === undefined;
+  const who = isResource && by !== undefined ? paint('dim', `  (${by})`) : '';
+  if (change.change === 'added') {
+    const asked = differences.filter(({ after }) => after !== false && typeof after !== 'object');
+    const words = fold(asked.map(({ path, after }) => `${fieldOf(path)} ${shown(after)}`)).join(', ');
+    return [`${name} ${paint('green', 'was created')}${words && `: ${words}`}${who}`];
+  }
+  const facts = differences.flatMap((difference) => {
+    const { path, before, after } = difference;
+    if (path[0] === 'deletion') return `${name} ${paint('red', 'is being deleted')}`;
+    if (!isResource) return partFacts(difference, paint).map((fact) => `${name} ${fact}`);
+    if (path[0] === 'spec')
+      return `${name} was edited: ${fieldOf(path)} ${shown(before)} → ${shown(after)}${who}`;
+    return conditionFacts(difference, paint).map((fact) => `${paint('bold', bareName(change))} ${fact}`);
+  });
+  return [...new Set(facts)];
+}
+
+/** A field of the spec, as its author knows it. */
+const fieldOf = (path: string[]): string => path.slice(1).join('.');
+
+/** Conditions of which it is good that they hold. */
+const wished = /^(Available|SpecApplied|BackedUp.*|RestoreProven|Complete)$/;
+
+function conditionFacts({ path, before, after, note }: Difference, paint: Paint): string[] {
+  const [, part, type = '', deeper] = path;
+  const holds = after === 'True';
+  if (part !== 'conditions' || deeper !== undefined || (!holds && before !== 'True')) return [];
+  const message = note?.includes(': ') ? note.slice(note.indexOf(': ')) : '';
+  const colour = holds === wished.test(type) ? 'green' : 'yellow';
+  return [`${paint(colour, `is ${holds ? '' : 'no longer '}${type}`)}${message}`];
+}
+
+/** Of a pod, a claim, a service or a budget. */
+function partFacts({ path, before, after }: Difference, paint: Paint): string[] {
+  const [parent, last] = path.slice(-2);
+  if (last === 'Ready') {
+    if (after === 'True') return [paint('green', 'is ready')];
+    return before === 'True' ? [paint('yellow', 'is no longer ready')] : [];
+  }
+  if (last === 'restartCount') return [paint('yellow', 'was restarted')];
+  if (last === 'image' && path[0] === 'spec') return [`has the image ${shown(after)} now`];
+  if (last === 'phase' && (after === 'Failed' || after === 'Lost')) return [paint('red', `is ${after}`)];
+  if (parent !== 'state' || !isFields(after)) return [];
+  if (last === 'terminated') return [paint('yellow', `ended with exit code ${shown(after['exitCode'])}`)];
+  return last === 'waiting' ? [paint('yellow', `waits: ${shown(after['reason'])}`)] : [];
+}
+
+function passFacts(pass: Pass, paint: Paint): string[] {
+  const { reason, message, still, same, blocked, error, missing, worker } = pass;
+  const lost =
+    missing === undefined ? [] : [paint('yellow', `${missing} of the records of ${worker} are missing here`)];
+  if (same) return lost;
+  const steps = pass.steps.filter(({ outcome }) => outcome === 'done' || outcome === 'failed');
+  const isNews = !still && message !== error?.message && !steps.some(({ why }) => why === message);
+  const held = blocked && !still;
+  return [
+    ...lost,
+    ...answerFacts(pass.saw ?? [], paint),
+    ...(isNews ? [`${paint('cyan', reason)}: ${message}`] : []),
+    ...(held ? [`${paint('red', 'blocked')}, because ${blocked.rule}: ${blocked.evidence}`] : []),
+    ...(held ? [`what you can do: ${blocked.action}`] : []),
+    ...fold(
+      steps.map(({ detail, ...step }) =>
+        stepWords({ ...step, ...(step.outcome === 'failed' && { detail }) }, paint),
+      ),
+      12,
+    ),
+    ...(error && !steps.some(({ outcome }) => outcome === 'failed')
+      ? [`${paint('red', '✘')} ${error.message}`]
+      : []),
+  ];
+}
+
+/** Who has fallen silent, and who answers again. The second name in the path of what a member said is its own. */
+function answerFacts(saw: readonly Difference[], paint: Paint): string[] {
+  const said = saw.filter(
+    ({ path, before, after }) => path[0] === 'members' && before !== undefined && after !== undefined,
+  );
+  return [...Map.groupBy(said, ({ path }) => path[1] ?? '')].flatMap(([member, differences]) => {
+    const name = paint('bold', member);
+    const failed = differences.find(({ before, after }) => noAnswer(after) && !noAnswer(before));
+    if (failed)
+      return `${name} ${paint('yellow', 'gives no answer')}: ${cut(String(failed.after).slice(unanswered.length))}`;
+    const isBack = differences.some(({ before, after }) => noAnswer(before) && !noAnswer(after));
+    return isBack ? `${name} ${paint('green', 'answers')}` : [];
+  });
+}

@@ -1,0 +1,86 @@
+import type { ObserveContext } from '../../reconciler/contract.ts';
+import type { Facts } from '../facts/facts.ts';
+import { answer, observe, type Questions } from '../facts/observe.ts';
+import { memberHost, memberNumber } from '../names.ts';
+import type { Rules } from '../rules.ts';
+import { filesUsed, ownCertificate, toldFiles } from '../tls/certificates.ts';
+import { readCertificates, secretReader } from '../tls/read.ts';
+import { type Passwords, readPassword } from './password.ts';
+import { readUsers } from './users.ts';
+
+/** What it takes to speak to a member. Never part of a fact, a plan or a message. */
+export interface Credentials {
+  passwords?: Passwords | undefined;
+  /** Where it speaks TLS. */
+  tls?: TrustedName | undefined;
+}
+
+/** Who has issued the certificate of a member, in PEM, and a name that this is good for. */
+export interface TrustedName {
+  authority: string;
+  name: string;
+  /** What Quorate shows of itself, where a member asks for that: its certificate, and the key of it. */
+  pair?: { cert: string; key: string } | undefined;
+}
+
+/** How a member is spoken to: for how long at most, and with what it takes. */
+export interface MemberOptions {
+  timeoutMs: number;
+  signal: AbortSignal;
+  /** That of members. */
+  password?: string | undefined;
+  tls?: TrustedName | undefined;
+}
+
+/**
+ * Gathers the facts where members have passwords, and speak TLS with the certificate that Quorate makes if the spec has `tls`.
+ * `known` tells all who speak to a member what that takes, by its address.
+ */
+export async function observeWithCredentials<Said extends { ok: boolean }>(
+  rules: Rules,
+  known: Map<string, Credentials>,
+  ask: (ip: string, signal: AbortSignal) => Promise<Said>,
+  context: ObserveContext,
+  hasPassword = true,
+): Promise<Facts<Said>> {
+  const { key: cluster, resource } = context;
+  const { fact, passwords, missingSecret } = hasPassword ? await readPassword(rules, context) : {};
+  const read = secretReader(rules, context);
+  const own = ownCertificate(cluster.name);
+  const authority = async () => (await read(own.secret))?.[own.authority];
+  const parsed = rules.resource.spec.safeParse(resource?.['spec'] ?? {});
+  const template = parsed.success ? rules.template(parsed.data) : undefined;
+  const isAsked = (resource?.['spec'] as { tls?: object } | undefined)?.tls !== undefined;
+  const questions: Questions<Said> = {
+    async ask({ name, ip, tls }, { signal }) {
+      const trusted = tls?.clients && (await authority().catch(() => undefined));
+      const host = memberHost(cluster, memberNumber(cluster.name, name) ?? 0);
+      const { [own.certificate]: cert, [own.key]: key } = (trusted && (await read(own.secret))) || {};
+      const pair = cert && key ? { cert, key } : undefined;
+      known.set(ip, { passwords, ...(trusted && { tls: { authority: trusted, name: host, pair } }) });
+      return ask(ip, signal);
+    },
+    isAnswer: ({ ok }) => ok,
+    password: passwords?.password,
+    authority: async (pods) =>
+      toldFiles(pods, isAsked ? own : undefined, template ?? {}) ? authority() : undefined,
+  };
+  const users = template?.users;
+  const secret = passwords?.members;
+  const facts = {
+    ...{ ...(await observe(rules, questions, context)), ...(fact && { password: fact }) },
+    ...(missingSecret !== undefined && { missingSecret }),
+    ...(users && secret !== undefined && { users: await answer(() => readUsers(context, users, secret)) }),
+  };
+  const isUsed = facts.pods.ok && filesUsed(facts.pods.value).length > 0;
+  const noted = facts.resource?.notes;
+  // Who returns with all others needs it again.
+  const isNoted = noted?.state === 'recorded' && noted.notes.tls !== undefined;
+  const certificates = await readCertificates(
+    rules,
+    isAsked || isUsed || isNoted ? [own] : [],
+    context,
+    read,
+  );
+  return { ...facts, ...(certificates && { certificates }) };
+}

@@ -1,0 +1,34 @@
+import type { Cause } from '../status/degraded.ts';
+import type { World } from '../world.ts';
+
+/**
+ * A member that refuses Quorate's login, or says that it is too busy, is alive. Engines tell so by an error whose code ends in
+ * `_LOGIN_REFUSED` or `_TOO_BUSY`. Pure.
+ */
+
+function refusalOf({ facts }: World, name: string): { isBusy: boolean; error: string } | undefined {
+  const { code = '', error = '' } = (facts.members[name] ?? {}) as { code?: string; error?: string };
+  return /_(LOGIN_REFUSED|TOO_BUSY)$/.test(code) ? { isBusy: code.endsWith('BUSY'), error } : undefined;
+}
+
+/** Why a primary that did not answer the question is not lost all the same. */
+export function signOfLife(world: World, name: string): string | undefined {
+  const isRunning = world.pods.some((pod) => pod.name === name && !pod.deleting);
+  const refusal = isRunning ? refusalOf(world, name) : undefined;
+  return refusal && `${name} is alive, so there is no failover: ${refusal.error}`;
+}
+
+export function refusalCauses(world: World): Cause[] {
+  // A new member has no accounts until it has its data.
+  const started = world.pods.filter(({ ready, unreadySinceMs }) => ready || unreadySinceMs !== undefined);
+  return started.flatMap(({ name: object, deleting }): Cause[] => {
+    const refusal = refusalOf(world, object);
+    if (!refusal || deleting || !world.notes?.formed) return [];
+    const found = { object, problem: refusal.error, sinceMs: 0 };
+    const { restoreLogin = `put back the password from the Secret ${world.cluster.name}-password` } =
+      world.rules;
+    return refusal.isBusy
+      ? [{ ...found, reason: 'MemberBusy', action: 'end the script or the connections that hold it' }]
+      : [{ ...found, reason: 'LoginRefused', action: restoreLogin }];
+  });
+}

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { z } from 'zod';
+import type { World } from '../world.ts';
+import { accessChange, checkAccess, databasesOf, noAccess, usersNamed } from './users.ts';
+
+const spec = z
+  .object({ users: usersNamed().optional(), databases: databasesOf('app').optional() })
+  .superRefine(checkAccess('app', /^postgres$/));
+
+const reports = { name: 'reports', secret: 'of-reports' };
+
+function refusals(asked: object): string[] {
+  const { error } = spec.safeParse(asked);
+  return (error?.issues ?? []).map(({ path, message }) => `${path.join('.')}: ${message}`);
+}
+
+test('users and databases that cannot be are refused, each with its place', () => {
+  assert.deepEqual(refusals({ users: [reports], databases: [{ name: 'sales', owner: 'reports' }] }), []);
+  assert.deepEqual(refusals({ users: [reports, { ...reports, name: 'app' }, reports] }), [
+    'users.1.name: app is there already: choose another name',
+    'users.2.name: reports is there twice',
+  ]);
+  assert.deepEqual(refusals({ databases: [{ name: 'sales', owner: 'reports' }] }), [
+    'databases.0.owner: reports is none of spec.users',
+  ]);
+  assert.match(
+    refusals({ users: [{ ...reports, name: 'Reports; --' }] }).join(),
+    /^users\.0\.name: begins with/,
+  );
+});
+
+/** A world that has nothing but what is asked for and what the Secrets have. */
+const worldOf = (template: object, versions: Record<string, string | null>) =>
+  ({ template, facts: { users: { ok: true, value: versions } } }) as unknown as World;
+
+test('a database is told of what has changed, and of nothing else', () => {
+  const asked = { users: [reports], databases: [{ name: 'sales', owner: 'reports' }] };
+  const made = accessChange(worldOf(asked, { reports: 'one' }), noAccess);
+  assert.equal(made?.why, 'user reports gets its password; database sales belongs to reports');
+  const present = { users: { reports: 'one' }, databases: { sales: 'reports' } };
+  assert.equal(accessChange(worldOf(asked, { reports: 'one' }), present), undefined);
+  assert.deepEqual(accessChange(worldOf(asked, { reports: 'two' }), present)?.users, [
+    { ...reports, version: 'two' },
+  ]);
+  assert.deepEqual(accessChange(worldOf({}, {}), present)?.ended, ['reports']);
+});
+
+test('a user without a password is not made, nor is its database', () => {
+  const asked = { users: [reports], databases: [{ name: 'sales', owner: 'reports' }] };
+  assert.equal(accessChange(worldOf(asked, { reports: null }), noAccess), undefined);
+});

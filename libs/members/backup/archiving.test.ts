@@ -1,0 +1,59 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { World } from '../world.ts';
+import { continuouslyKept, logSteps } from './archiving.ts';
+import type { LogFact } from './facts.ts';
+import type { LogProgress } from './job.ts';
+import { continuousBackup } from './spec.ts';
+
+const sinceMs = Date.parse('2026-12-24T08:00:00Z');
+const backup = continuousBackup.parse({
+  ...{ continuous: true, schedule: '0 3 * * *', to: { claim: { name: 'b' } } },
+});
+const cluster = { namespace: 'ns', name: 'orders', uid: 'c' };
+const complete = { name: 'b', at: '2026-12-24T08:01:00Z', isComplete: true, message: '' };
+
+function world(pod: object | null, said: LogProgress | null = null, more: object = {}): World {
+  const log = { ok: true, value: { pod, said, image: 'quorate:1' } as LogFact };
+  return {
+    ...{ rules: { name: 'shop', resource: { group: 'quorate.io', version: 'v1', kind: 'Shop' } }, cluster },
+    ...{ template: { backup, pod: {}, roles: ['primary'] }, notes: { formed: true }, pods: [] },
+    ...{ facts: { log }, resource: { lastBackup: complete } },
+    ...more,
+  } as unknown as World;
+}
+
+const stepsIn = (given: World) => logSteps(given).map(({ step }) => step);
+const [, madeFor] = /"quorate.io\/made-for":"(\w+)"/.exec(JSON.stringify(logSteps(world(null)))) ?? [];
+const pod = { name: 'orders-log', uid: 'p', ownerUid: 'c', deleting: false, phase: 'Running' };
+const present = { ...pod, madeFor };
+
+test('a pod keeps what is written: of this cluster, as it is asked for now, and of no other life', () => {
+  assert.deepEqual(stepsIn(world(null)), ['createPod']);
+  assert.deepEqual(stepsIn(world(present)), []);
+  assert.deepEqual(stepsIn(world({ ...present, phase: 'Failed' })), ['deletePod']);
+  assert.deepEqual(stepsIn(world(present, null, { template: { backup: undefined, pod: {} } })), [
+    'deletePod',
+  ]);
+  assert.deepEqual(stepsIn(world(present, null, { resource: { replacement: {} } })), ['deletePod']);
+  assert.deepEqual(stepsIn(world(present, null, { resource: { origin: { restore: 'r' } } })), ['deletePod']);
+  const encrypted = { backup: { ...backup, encryption: { secret: 'key' } }, pod: {}, roles: ['primary'] };
+  const lives = [world(null), world(null, null, { template: encrypted })].map(
+    (given) => /"life\W+(\w+)/.exec(JSON.stringify(logSteps(given)))?.[1],
+  );
+  assert.equal(new Set(lives).size, 2, 'what another key opens is another log');
+  assert.deepEqual(stepsIn(world({ ...present, ownerUid: 'another' })), []);
+});
+
+test('the cluster says to which moments one can go back', () => {
+  const says = (...given: Parameters<typeof world>) => {
+    const [condition] = continuouslyKept(world(...given));
+    return `${condition?.status} ${condition?.reason}: ${condition?.message}`;
+  };
+  assert.match(says(present, { sinceMs }), /^True Complete: all is kept since 2026-12-24T08:00:00Z/);
+  assert.match(says(present, { sinceMs: sinceMs + 3_600_000 }), /^False NoBackup/);
+  const behind = { sinceMs, untilMs: sinceMs + 5000, trouble: 'the store is full' };
+  assert.match(says(present, behind), /^False Behind: .* 2026-12-24T08:00:05Z .*the store is full/);
+  assert.match(says(null), /^False Starting/);
+  assert.match(says({ ...present, ownerUid: 'another' }), /^False NameTaken/);
+});

@@ -1,0 +1,110 @@
+import type { KubeObject } from '../../kube/object.ts';
+import { type Condition, labelsOf, type Step } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
+import { roleServiceName } from '../names.ts';
+import { madeForAnnotation } from '../objects/made-with.ts';
+import { ownerReference } from '../objects/owned.ts';
+import type { CreateObject, DeleteObject } from '../steps/objects.ts';
+import { certificateFiles, clientFiles } from '../tls/certificates.ts';
+import type { World } from '../world.ts';
+import type { LogJob } from './job.ts';
+import { jobPod } from './pod.ts';
+import { isoSeconds } from './time-name.ts';
+
+/**
+ * A pod of the cluster's own keeps its log, where the spec asks for that: so a Restore can go back to any moment. The pod sees to all
+ * that by itself. Here it is made, and its words are told. Pure.
+ */
+
+export const logPodName = (cluster: string): string => `${cluster}-log`;
+
+/**
+ * What is written by a cluster that began with another backup belongs to another life, and its log is not that of before. Nor does one go
+ * on that another key opens: a Restore has only that of its backup.
+ */
+function lifeOf({ resource: { origin }, template: { backup } }: World): string {
+  const begun = origin && origin !== 'damaged' ? origin.restore.slice(0, 8) : 'first';
+  return backup?.encryption ? `${begun}${digest(backup.encryption).slice(0, 8)}` : begun;
+}
+
+function logPod(world: World, image: string): KubeObject | undefined {
+  const { rules, cluster, template, notes, resource, pods } = world;
+  const { backup, roles: [leading = 'client'] = [], pod } = template;
+  // While another backup replaces what it has, nobody must take the new log for the old one.
+  if (!backup?.continuous || !notes?.formed || resource.replacement) return undefined;
+  const { name, namespace, uid } = cluster;
+  const tls = clientFiles(pods, template.tls?.clients?.own);
+  const job: LogJob = {
+    ...{ to: backup.to, isEncrypted: backup.encryption !== undefined, engine: rules.name },
+    cluster: { kind: rules.resource.kind, namespace, name, uid },
+    ...{ host: `${roleServiceName(name, leading)}.${namespace}.svc`, life: lifeOf(world) },
+    // Its text must not depend on the order of what was read.
+    ...(tls && { tls: certificateFiles.parse(tls) }),
+  };
+  const made = jobPod({
+    ...{ image, job, place: backup, command: 'log', clusterName: name },
+    imagePullSecrets: pod.imagePullSecrets,
+    metadata: {
+      ...{ name: logPodName(name), namespace, labels: labelsOf({ engine: 'log', namespace, name }) },
+      ownerReferences: [ownerReference(rules, cluster)],
+    },
+  });
+  const annotations = { [madeForAnnotation]: digest(made['spec']) };
+  return { ...made, metadata: { ...made.metadata, annotations } };
+}
+
+/** The pod that is there. One of its name that belongs to somebody else is left alone. */
+export const keeperOf = ({ facts, cluster }: World) =>
+  facts.log?.ok && facts.log.value.pod?.ownerUid === cluster.uid ? facts.log.value.pod : undefined;
+
+/** Makes the pod where it is missing, and takes away one that is not as it should be. */
+export function logSteps(world: World): Step[] {
+  const { log } = world.facts;
+  if (!log?.ok) return [];
+  const wanted = logPod(world, log.value.image);
+  const pod = keeperOf(world);
+  if (!pod) {
+    if (!wanted || log.value.pod) return [];
+    const { name } = wanted.metadata;
+    const args: CreateObject = { type: 'pod', object: wanted };
+    const why = `pod ${name}: keeps all that is written`;
+    return [{ step: 'createPod', subject: name, why, args, independent: true }];
+  }
+  const isEnded = pod.phase === 'Failed' || pod.phase === 'Succeeded';
+  const isAsWanted = wanted?.metadata.annotations?.[madeForAnnotation] === pod.madeFor;
+  if (pod.deleting || (wanted && isAsWanted && !isEnded)) return [];
+  const { name, uid } = pod;
+  const args: DeleteObject = { type: 'pod', name, uid };
+  const why = `pod ${name}: ${wanted ? 'is made anew' : 'what is written is not to be kept any more'}`;
+  return [{ step: 'deletePod', subject: name, why, args, independent: true }];
+}
+
+/** Since when nothing is missing in what is kept: a backup from after that leads to any moment. */
+export const logSinceMs = ({ facts, template }: World): number | undefined =>
+  template.backup?.continuous && facts.log?.ok ? facts.log.value.said?.sinceMs : undefined;
+
+/** Whether one can go back to any moment, and to which. */
+export function continuouslyKept(world: World): Condition[] {
+  const { facts, template, resource } = world;
+  if (!template.backup?.continuous || !facts.log?.ok) return [];
+  const condition = (reason: string, message: string): Condition => ({
+    ...{ type: 'BackedUpContinuously', status: reason === 'Complete' ? 'True' : 'False' },
+    ...{ reason, message },
+  });
+  const { pod, said } = facts.log.value;
+  if (pod && !keeperOf(world)) {
+    const other = `a pod ${pod.name} belongs to somebody else: delete it, or give it another name`;
+    return [condition('NameTaken', other)];
+  }
+  const { sinceMs, untilMs, trouble = pod?.trouble ?? 'its pod starts' } = said ?? {};
+  if (sinceMs === undefined) return [condition('Starting', trouble)];
+  if (untilMs !== undefined) {
+    const kept = `a Restore can go back to ${isoSeconds(untilMs)} and before`;
+    return [condition('Behind', `nothing is kept that was written since then: ${kept}; ${trouble}`)];
+  }
+  const { lastBackup } = resource;
+  const since = `all is kept since ${isoSeconds(sinceMs)}`;
+  return lastBackup?.isComplete && Date.parse(lastBackup.at) >= sinceMs
+    ? [condition('Complete', `${since}: a Restore can go back to any moment after the first backup since`)]
+    : [condition('NoBackup', `${since}, and a backup from after that is still to come`)];
+}

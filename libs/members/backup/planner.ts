@@ -1,5 +1,0 @@
-import { engineName, plan } from './plan.ts';
-import { backupResource } from './resource.ts';
-
-/** Raise the version with every change of what is decided for the same facts. */
-export const planner = { name: engineName, version: 2, resource: backupResource, plan };

@@ -1,0 +1,204 @@
+import { type KubeObject, labels, type ResourceType, resourceTypes } from '../../kube/object.ts';
+import { type Answer, labelsOf, type ObserveContext } from '../../reconciler/contract.ts';
+import { readBinding } from '../auth/binding.ts';
+import { memberName, memberNumber } from '../names.ts';
+import { observeNodes } from '../nodes/observe.ts';
+import { ownerOf } from '../objects/owned.ts';
+import { budgetShape } from '../objects/pdb.ts';
+import type { Rules } from '../rules.ts';
+import type { Notes, NotesFact } from '../state.ts';
+import { answer } from './answer.ts';
+import { readWarnings } from './events.ts';
+import { type ClaimFact, type Facts, isFinished, type OwnedFact, type PodFact } from './facts.ts';
+import { claimFact, resourceFact, serviceFact, shapedFact } from './objects.ts';
+import { podFact } from './pod.ts';
+import { askUnlessSilent } from './silence.ts';
+
+export { answer };
+
+/** How members are asked, and what is to be known of their answers. */
+export interface Questions<Said> {
+  /** What the member in this pod says, as a fact. Rejects only where the signal was aborted before. */
+  ask(pod: Pick<PodFact, 'name' | 'tls'> & { ip: string }, context: ObserveContext): Promise<Said>;
+  /** Whether it answered. */
+  isAnswer(said: Said): boolean;
+  /** The password that clients need at present, where they need one. */
+  password?: string | undefined;
+  /** Who has issued the certificates that clients find at these members, in PEM; `undefined` where they speak no TLS. */
+  authority?(pods: PodFact[]): Promise<string | undefined>;
+}
+
+/** In characters (Kubernetes, "Labels and Selectors"). */
+const longestLabelValue = 63;
+
+/**
+ * Gathers the facts: one consistent list per kind, then every running member's own answers, all in parallel; and only
+ * where a member's pod or claim is missing by then, whether it is there without its labels.
+ */
+export async function observe<Said>(
+  rules: Rules,
+  questions: Questions<Said>,
+  context: ObserveContext,
+): Promise<Facts<Said>> {
+  const { key, resource } = context;
+  const listedPods = list(rules, context, resourceTypes.pod, podFact);
+  const [labelledPods, labelledClaims, services, budgets, binding] = await Promise.all([
+    listedPods,
+    list(rules, context, resourceTypes.claim, claimFact),
+    list(rules, context, resourceTypes.service, serviceFact),
+    list(rules, context, resourceTypes.budget, shapedFact(budgetShape)),
+    answer(async () => {
+      const { password } = questions;
+      const authority = await questions.authority?.(factsIn(await listedPods));
+      return readBinding(rules, context, { password, authority });
+    }),
+  ]);
+  const ofResource = resource ? resourceFact(rules, resource) : null;
+  const isNew = ofResource?.notes.state === 'absent' && factsIn(labelledPods).length === 0;
+  const formerPods = isNew ? await formerPodsOf(rules, context) : undefined;
+  const ask = (pods: PodFact[]) => askAll(questions, context, pods);
+  const answers = await ask(factsIn(labelledPods));
+  const lists = Object.values(answers).flatMap((said) => {
+    const list = rules.listed?.(said);
+    return list ? [list] : [];
+  });
+  const left = [...factsIn(labelledPods), ...factsIn(labelledClaims)].map(({ name }) => name);
+  const found = [...left, ...lists.flat(), ...expectedNames(rules, key.name, left)];
+  const isKnown = found.length > 0 && (rules.listed === undefined || lists.length > 0);
+  // Of a deleted cluster whose data this one is to have, each claim counts, with its labels or without.
+  const leftClaim = factsIn(labelledClaims).find(
+    ({ ownerUid }) => ownerUid !== null && ownerUid !== ofResource?.uid,
+  );
+  const noted = leftClaim?.afterDelete?.notes ?? ofResource?.notes;
+  const names = memberNames(rules, key.name, noted, found, isKnown && !leftClaim);
+  const pods = await withUnlabelled(rules, context, resourceTypes.pod, podFact, labelledPods, names);
+  const podless = names.filter((name) => !factsIn(pods).some((pod) => pod.name === name));
+  const claimNames = [...factsIn(pods).flatMap(({ claimName }) => claimName ?? []), ...podless];
+  const claims = await withUnlabelled(
+    ...([rules, context, resourceTypes.claim, claimFact, labelledClaims, claimNames] as const),
+  );
+  const members = { ...answers, ...(await ask(factsIn(pods).filter(({ name }) => !(name in answers)))) };
+  return {
+    namespace: key.namespace,
+    name: key.name,
+    resource: ofResource,
+    ...{ pods, claims, services, budgets, binding, members },
+    ...(formerPods && { formerPods }),
+    ...(await observeNodes(context, factsIn(pods))),
+    ...(await readWarnings(context, waitingOf(factsIn(pods), factsIn(claims)))),
+  };
+}
+
+const waitingOf = (pods: PodFact[], claims: ClaimFact[]): { uid: string; sinceMs: number }[] => [
+  ...pods.flatMap(({ uid, startingSinceMs: sinceMs, hindrance }) =>
+    sinceMs === undefined || hindrance ? [] : { uid, sinceMs },
+  ),
+  ...claims.flatMap(({ uid, growing }) => (growing ? { uid, sinceMs: growing.sinceMs } : [])),
+];
+
+const factsIn = <Fact>(facts: Answer<Fact[]>): Fact[] => (facts.ok ? facts.value : []);
+
+type ToFact<Fact> = (rules: Rules, object: KubeObject) => Fact;
+
+/** All objects of the kind that carry the cluster's labels, but for those that belong to another cluster. */
+function list<Fact>(
+  rules: Rules,
+  { key, kube, signal }: ObserveContext,
+  type: ResourceType,
+  toFact: ToFact<Fact>,
+): Promise<Answer<Fact[]>> {
+  return answer(async () => {
+    // Such a name is the value of no label, and API servers refuse to look for it.
+    if (key.name.length > longestLabelValue) return [];
+    const { items } = await kube.list(type, { namespace: key.namespace, labels: labelsOf(key), signal });
+    return items
+      .filter((object) => (ownerOf(rules, object)?.name ?? key.name) === key.name)
+      .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))
+      .map((object) => toFact(rules, object));
+  });
+}
+
+/** Those that the operator has made whose API this is. Ours have its labels, too, and our own beside them. */
+function formerPodsOf(
+  { formerLabels }: Rules,
+  { key, kube, signal }: ObserveContext,
+): Promise<Answer<string[]>> | undefined {
+  const ofAnother = formerLabels?.(key);
+  if (!ofAnother || key.name.length > longestLabelValue) return undefined;
+  return answer(async () => {
+    const { namespace } = key;
+    const { items } = await kube.list(resourceTypes.pod, { namespace, labels: ofAnother, signal });
+    const others = items.filter(
+      ({ metadata }) => metadata.labels?.[labels.managedBy] !== labels.managedByValue,
+    );
+    return others.map(({ metadata }) => metadata.name).sort();
+  });
+}
+
+/** Of members that are numbered without gaps, all up to the next one: whichever is not listed may have lost its labels. */
+function expectedNames({ isGapless, firstNumber }: Rules, cluster: string, left: string[]): string[] {
+  if (!isGapless) return [];
+  const numbers = left.flatMap((name) => memberNumber(cluster, name) ?? []);
+  const next = Math.max(firstNumber - 1, ...numbers) + 1;
+  return Array.from({ length: next - firstNumber + 1 }, (_, index) =>
+    memberName(cluster, firstNumber + index),
+  );
+}
+
+/**
+ * The members that ought to have pods: whom members list, who has left anything, and who is noted for what it does or has. While the
+ * cluster has not formed, nothing of it is found, or nobody tells who its members are, also those that got the last numbers.
+ */
+function memberNames(
+  { firstNumber, mostMembers }: Rules,
+  cluster: string,
+  noted: NotesFact | undefined,
+  found: string[],
+  isKnown: boolean,
+): string[] {
+  const { leader, places = {} }: Partial<Notes> = noted?.state === 'recorded' ? noted.notes : {};
+  const followed = leader ? [leader.name, ...Object.keys(leader.followers)] : [];
+  const names = [...found, ...followed, ...Object.keys(places)];
+  if (noted?.state === 'recorded' && (!noted.notes.formed || !isKnown)) {
+    const { lastNumber } = noted.notes;
+    const first = Math.max(firstNumber, lastNumber - mostMembers + 1);
+    for (let number = lastNumber; number >= first; number--) names.push(memberName(cluster, number));
+  }
+  return [...new Set(names)].filter((name) => memberNumber(cluster, name) !== undefined);
+}
+
+/**
+ * With those of these names that lost the labels by which they are listed, and are owned by the resource all the same, or by
+ * an earlier one of its name: a member must not be taken for lost because somebody has changed a label.
+ */
+function withUnlabelled<Fact extends OwnedFact>(
+  rules: Rules,
+  { key, kube, resource, signal }: ObserveContext,
+  type: ResourceType,
+  toFact: ToFact<Fact>,
+  labelled: Answer<Fact[]>,
+  names: string[],
+): Promise<Answer<Fact[]>> | Answer<Fact[]> {
+  const missing = names.filter((name) => !factsIn(labelled).some((fact) => fact.name === name));
+  if (!labelled.ok || !resource || missing.length === 0) return labelled;
+  return answer(async () => {
+    const objects = await Promise.all(missing.map((name) => kube.get(type, key.namespace, name, signal)));
+    const owned = objects.filter((object) => object && ownerOf(rules, object)?.name === key.name);
+    return [...labelled.value, ...owned.flatMap((object) => (object ? toFact(rules, object) : []))];
+  });
+}
+
+/** What the members in these pods say, by their names. */
+async function askAll<Said>(
+  { ask, isAnswer }: Questions<Said>,
+  context: ObserveContext,
+  pods: PodFact[],
+): Promise<Record<string, Said>> {
+  const answers = pods.map(async (pod) => {
+    const { name, uid, ip, tls } = pod;
+    if (ip === null || isFinished(pod)) return [];
+    const question = () => ask({ name, ip, ...(tls && { tls }) }, context);
+    return [[name, await askUnlessSilent(`${uid} ${ip}`, question, isAnswer)] as const];
+  });
+  return Object.fromEntries((await Promise.all(answers)).flat());
+}

@@ -1,0 +1,21 @@
+import { labels } from '../../kube/object.ts';
+import type { Step } from '../../reconciler/contract.ts';
+import type { PodFact } from '../facts/facts.ts';
+import type { SetLabels } from '../steps/objects.ts';
+import type { World } from '../world.ts';
+
+/** Which member has a role that clients look for, see `roles` in the rules. Pure. */
+
+/** Takes the role off every member but these: before one gets it, so that clients never find two. */
+export const takeRole = ({ pods }: World, role: string, but: PodFact[] = []): Step[] =>
+  pods
+    .filter((pod) => pod.role === role && !but.some(({ name }) => name === pod.name))
+    .map((pod) => setRole(pod, null, `clients find the ${role} there no more`));
+
+export const giveRole = (role: string, pod: PodFact): Step[] =>
+  pod.role === role ? [] : [setRole(pod, role, `clients find the ${role} there`)];
+
+function setRole({ name, uid }: PodFact, role: string | null, why: string): Step {
+  const args: SetLabels = { type: 'pod', name, uid, labels: { [labels.role]: role } };
+  return { step: 'setLabels', subject: name, why: `pod ${name}: ${why}`, args };
+}

@@ -1,5 +1,0 @@
-import { plan } from './plan.ts';
-import { engineName, restoreResource } from './resource.ts';
-
-/** Raise the version with every change of what is decided for the same facts. */
-export const planner = { name: engineName, version: 4, resource: restoreResource, plan };

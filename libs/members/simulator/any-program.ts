@@ -1,0 +1,26 @@
+import type { Answer } from '../../reconciler/contract.ts';
+import type { FamiliarLikeness } from './forecast.ts';
+import type { Process } from './node.ts';
+
+/** Any program in small: it starts and is ready. `likeness` is how a member is spoken to, one of these that run. */
+export function anyProgram<Value, Client>(
+  likeness?: (process: Process, running: Process[]) => Client,
+): FamiliarLikeness<Answer<Value>> & { connect(ip: string): Client } {
+  let processes: Process[] = [];
+  return {
+    start(process) {
+      processes.push(process);
+      return undefined;
+    },
+    isReady: () => true,
+    tick(running) {
+      processes = [...running];
+    },
+    diskOf: (name, answers) => (answers[name]?.ok ? {} : undefined),
+    connect(ip) {
+      const process = processes.find((each) => each.ip === ip && each.hiddenTicks === 0);
+      if (!likeness || !process) throw new Error(`no answer from ${ip}`);
+      return likeness(process, processes);
+    },
+  };
+}

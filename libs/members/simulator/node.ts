@@ -1,0 +1,313 @@
+import { QuorateError } from '../../errors/catalogue.ts';
+import type { Ran } from '../../kube/exec.ts';
+import { createMemoryKube, type MemoryKube } from '../../kube/memory-kube.ts';
+import { controllerOf, type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import { fetchJob, jobVariable, type Share } from '../backup/job.ts';
+import {
+  changedFromAnnotation,
+  commandAnnotation,
+  configAnnotation,
+  firstStartAnnotation,
+} from '../objects/pod.ts';
+import { type MemberTls, parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
+import { type Machines, simulatedMachines } from './machines.ts';
+import { claimName, isGoing, type Pod, uidOf } from './pod.ts';
+import { exposeServices } from './services.ts';
+
+/**
+ * A Kubernetes in memory for simulated worlds: the API keeps objects, and each tick does what scheduler,
+ * kubelet and the controllers of volumes would do by then. What runs in the containers is the likeness of a database.
+ */
+
+/** The process of a member, as its container runs it. */
+export interface Process {
+  /** The member. */
+  name: string;
+  ip: string;
+  image: string;
+  command: string[];
+  /** What it finds in its variable `SETTINGS`. */
+  settings: string;
+  /** How it speaks TLS, as its pod said when it began. */
+  tls?: MemberTls | undefined;
+  /** What its pod was told to do, see `commandAnnotation`. */
+  told?: string | undefined;
+  /** What is on its volume; it stays as long as the volume does. */
+  disk: Disk;
+  /** Its share of the backup that it begins with, where its volume has nothing yet. */
+  share?: Share | undefined;
+  /** Ticks for which it is stopped as by SIGSTOP. */
+  frozenTicks: number;
+  /** Ticks for which it works, but we get no answer from it. */
+  hiddenTicks: number;
+}
+
+export type Disk = Record<string, unknown>;
+
+/** A database in small: what of its behaviour a plan depends on. */
+export interface Likeness {
+  /** A process begins. Answers its last words where it ends at once. */
+  start(process: Process): string | undefined;
+  /** Whether the member is ready for clients. */
+  isReady(process: Process): boolean;
+  /** What a command says that is run beside the process; without it, none can be run. */
+  exec?(process: Process, command: string[]): Ran;
+  /** Half a second passes for all processes that run. */
+  tick(running: Process[]): void;
+}
+
+export interface SimulatedNode {
+  kube: MemoryKube;
+  machines: Machines;
+  nowMs(): number;
+  tick(): void;
+  /** The processes that run, frozen ones included. */
+  running(): Process[];
+  /** The members that still run, though their pod is deleted or has another image: each ends at any moment. */
+  ending(): string[];
+  /** What the volumes keep that are there to stay, by the names of their members. */
+  disks(): Map<string, Disk>;
+  /** Ends the process, as a signal does; its container starts it again. */
+  kill(name: string): void;
+  /**
+   * Puts an object there as it was observed. A pod whose member answered goes on with this disk; one that did not stays as it
+   * is, until somebody changes or replaces it.
+   */
+  adopt(object: KubeObject, disk?: Disk): void;
+  /** Whatever lasts from outside. */
+  weather: Weather;
+}
+
+export interface Weather {
+  /** For how many ticks the kubelet does not see that a pod has another image. */
+  slowTicks: number;
+  /** For how many ticks no pod is scheduled. */
+  unschedulableTicks: number;
+  /** Images that no registry has. */
+  missingImages: Set<string>;
+}
+
+const tickMs = 500;
+
+/** `container`: the name of the members' container, which is the engine's. `network`: how the addresses of pods begin. */
+export function simulatedNode(
+  container: string,
+  likeness: Likeness,
+  startMs = 1_000_000,
+  network = '10.0',
+): SimulatedNode {
+  let nowMs = startMs;
+  let given = 0;
+  const next = () => ++given;
+  const { pod: podType, claim: claimType, secret: secretType } = resourceTypes;
+  const kube = createMemoryKube({ ending: [podType, claimType], now: () => nowMs, exec });
+  const machines = simulatedMachines(kube);
+  const processes = new Map<string, Process>();
+  const disks = new Map<string, Disk>();
+  /** The images of pods that something outside keeps from running. */
+  const stuck = new Map<string, string>();
+  const weather: Weather = { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() };
+  const time = () => new Date(nowMs).toISOString();
+  const pods = () => kube.kept(podType) as Pod[];
+  const claimOf = (pod: Pod) => kube.kept(claimType).find(({ metadata }) => metadata.name === claimName(pod));
+  const memberOf = ({ spec }: Pod) => spec.containers.find(({ name }) => name === container);
+
+  async function exec({ name }: { name: string }, command: string[]): Promise<Ran> {
+    const process = [...processes.values()].find((each) => each.name === name);
+    const isReached = process && process.frozenTicks === 0 && process.hiddenTicks === 0;
+    if (!isReached || !likeness.exec) throw new QuorateError('KUBE_UNREACHABLE', `no answer from ${name}`);
+    return likeness.exec(process, command);
+  }
+
+  /** None that a pod has, wherever that comes from. */
+  function newAddress(): string {
+    const address = `${network}.${given >> 8}.${next() & 255}`;
+    return pods().some(({ status }) => status?.podIP === address) ? newAddress() : address;
+  }
+
+  function setStatus(pod: Pod, status: Partial<NonNullable<Pod['status']>>): void {
+    pod.status = { ...pod.status, ...status };
+  }
+
+  function endPods(): void {
+    for (const pod of pods()) {
+      const state = machines.stateOf(pod.spec.nodeName);
+      if (state === 'off') {
+        processes.delete(uidOf(pod));
+        tell(pod, pod.status?.containerStatuses?.[0] ?? {}, false);
+      }
+      if (state === 'off' || (state === 'up' && !isGoing(pod))) continue;
+      processes.delete(uidOf(pod));
+      disks.delete(uidOf(pod));
+      kube.remove(podType, pod);
+    }
+    for (const claim of kube.kept(claimType).filter(isGoing)) {
+      const isUsed = pods().some(
+        (pod) => claimName(pod) === claim.metadata.name && pod.status?.phase === 'Running',
+      );
+      if (isUsed) continue;
+      disks.delete(uidOf(claim));
+      kube.remove(claimType, claim);
+    }
+  }
+
+  function schedule(pod: Pod): void {
+    const claim = claimOf(pod);
+    const isHeld = claimName(pod) !== undefined && (!claim || isGoing(claim));
+    const nodeName =
+      isHeld || weather.unschedulableTicks > 0 ? undefined : (pod.spec.nodeName ?? machines.place(claim));
+    if (nodeName === undefined) {
+      const message = isHeld ? `persistentvolumeclaim "${claimName(pod)}" not found` : 'no node takes it';
+      const condition = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message };
+      setStatus(pod, { phase: 'Pending', conditions: [{ ...condition, lastTransitionTime: time() }] });
+      return;
+    }
+    pod.spec.nodeName = nodeName;
+    if (claim) claim['status'] = { phase: 'Bound' };
+    setStatus(pod, { phase: 'Running', podIP: newAddress(), conditions: [] });
+  }
+
+  function run(pod: Pod): void {
+    const member = memberOf(pod);
+    if (!member) return;
+    const { image } = member;
+    if (weather.missingImages.has(image)) {
+      const waiting = { reason: 'ImagePullBackOff', message: `Back-off pulling image "${image}"` };
+      // The kubelet still tells of the container of before, if there was one.
+      const [{ containerID } = {}] = pod.status?.containerStatuses ?? [];
+      const before = containerID && { containerID, lastState: { terminated: { containerID, exitCode: 0 } } };
+      tell(pod, { ...before, state: { waiting } }, false);
+      return;
+    }
+    const volume = uidOf(claimOf(pod) ?? pod);
+    const disk = disks.get(volume) ?? {};
+    disks.set(volume, disk);
+    const process = processFor(pod, disk);
+    const lastWords = likeness.start(process);
+    // The time sets it apart from those that were observed, where this looks ahead.
+    const containerID = `container-${nowMs}-${next()}`;
+    if (lastWords === undefined) {
+      processes.set(uidOf(pod), process);
+      tell(pod, { containerID, state: { running: { startedAt: time() } } }, false);
+      return;
+    }
+    const terminated = { containerID, exitCode: 1, message: lastWords };
+    const waiting = { reason: 'CrashLoopBackOff', message: 'back-off' };
+    tell(pod, { containerID, state: { waiting }, lastState: { terminated } }, false);
+  }
+
+  function tell(pod: Pod, status: object, ready: boolean): void {
+    const before = pod.status?.conditions?.find(({ type }) => type === 'Ready');
+    const isSame = (before?.status === 'True') === ready && before !== undefined;
+    const lastTransitionTime = isSame ? before.lastTransitionTime : time();
+    const condition = {
+      type: 'Ready',
+      status: ready ? 'True' : 'False',
+      lastTransitionTime,
+    } as KubeCondition;
+    setStatus(pod, { conditions: [condition], containerStatuses: [{ name: container, ...status }] });
+  }
+
+  function processFor(pod: Pod, disk: Disk): Process {
+    const { image = '', command: given = [] } = memberOf(pod) ?? {};
+    const { name, annotations } = pod.metadata;
+    const firstStart = annotations?.[firstStartAnnotation] ?? '';
+    const command = given.map((argument) => argument.replace('$(FIRST_START)', firstStart));
+    const job = pod.spec.initContainers?.[0]?.env.find((each) => each.name === jobVariable);
+    const share = job && fetchJob.parse(JSON.parse(job.value)).share;
+    const settings = annotations?.[configAnnotation] ?? '';
+    const tls = parseMemberTls(annotations?.[tlsAnnotation]);
+    const ip = pod.status?.podIP ?? '';
+    return { name, ip, image, command, settings, tls, disk, share, frozenTicks: 0, hiddenTicks: 0 };
+  }
+
+  return {
+    kube,
+    machines,
+    nowMs: () => nowMs,
+    adopt(object, disk) {
+      const type = Object.values(resourceTypes).find(({ kind }) => kind === object.kind);
+      if (!type) return;
+      kube.put(type, structuredClone(object));
+      // Members have the password of a version of its Secret, and would restart for another one.
+      const put = kube.kept(type).find((each) => uidOf(each) === uidOf(object));
+      if (put && type.kind === secretType.kind) {
+        const { resourceVersion } = object.metadata;
+        if (resourceVersion !== undefined) put.metadata.resourceVersion = resourceVersion;
+      }
+      if (type.kind !== podType.kind) return;
+      const pod = pods().find((each) => uidOf(each) === uidOf(object));
+      if (!pod) return;
+      machines.adopt(pod, claimOf(pod));
+      if (disk) {
+        const process = processFor(pod, disk);
+        // Its container is the one of before: the kubelet is about to start it with the image of now.
+        const running = pod.status?.containerStatuses?.[0]?.containerID;
+        const isBefore =
+          running !== undefined && pod.metadata.annotations?.[changedFromAnnotation] === running;
+        if (isBefore) process.image = '';
+        disks.set(uidOf(claimOf(pod) ?? pod), disk);
+        if (likeness.start(process) === undefined) processes.set(uidOf(pod), process);
+      } else if (pod.status?.podIP !== undefined) stuck.set(uidOf(pod), memberOf(pod)?.image ?? '');
+    },
+    weather,
+    running: () => [...processes.values()],
+    ending: () =>
+      pods()
+        .filter((pod) => {
+          const process = processes.get(uidOf(pod));
+          return process !== undefined && (isGoing(pod) || process.image !== memberOf(pod)?.image);
+        })
+        .map(({ metadata }) => metadata.name),
+    disks() {
+      const lasting = pods().filter((pod) => claimName(pod) === undefined && pod.status?.phase !== 'Failed');
+      const volumes = [...lasting, ...kube.kept(claimType).filter(controllerOf)].filter(
+        (volume) => !isGoing(volume),
+      );
+      return new Map(
+        volumes.flatMap((volume) => {
+          const disk = disks.get(uidOf(volume));
+          return disk ? [[volume.metadata.name, disk]] : [];
+        }),
+      );
+    },
+    kill(name) {
+      const pod = pods().find(({ metadata }) => metadata.name === name);
+      if (pod) processes.delete(uidOf(pod));
+    },
+    tick() {
+      nowMs += tickMs;
+      exposeServices(kube, next);
+      endPods();
+      for (const pod of pods()) {
+        if (pod.status?.phase === 'Failed') {
+          processes.delete(uidOf(pod));
+          continue;
+        }
+        if (pod.status?.podIP === undefined) schedule(pod);
+        if (pod.status?.podIP === undefined || machines.stateOf(pod.spec.nodeName) === 'off') continue;
+        const process = processes.get(uidOf(pod));
+        const image = memberOf(pod)?.image;
+        if (process?.image === image || stuck.get(uidOf(pod)) === image) continue;
+        if (process && weather.slowTicks > 0) continue;
+        processes.delete(uidOf(pod));
+        run(pod);
+      }
+      for (const pod of pods()) {
+        const process = processes.get(uidOf(pod));
+        if (process) process.told = pod.metadata.annotations?.[commandAnnotation];
+      }
+      weather.slowTicks = Math.max(0, weather.slowTicks - 1);
+      weather.unschedulableTicks = Math.max(0, weather.unschedulableTicks - 1);
+      likeness.tick([...processes.values()].filter(({ frozenTicks }) => frozenTicks === 0));
+      for (const pod of pods()) {
+        const process = processes.get(uidOf(pod));
+        if (!process) continue;
+        const [status = {}] = pod.status?.containerStatuses ?? [];
+        tell(pod, status, process.frozenTicks === 0 && likeness.isReady(process));
+        process.frozenTicks = Math.max(0, process.frozenTicks - 1);
+        process.hiddenTicks = Math.max(0, process.hiddenTicks - 1);
+      }
+    },
+  };
+}

@@ -1,0 +1,223 @@
+import { isDeepStrictEqual } from 'node:util';
+import { originAnnotation } from '../backup/origin.ts';
+import { type ClaimFact, isKept, type OwnedFact } from '../facts/facts.ts';
+import { nameProblem } from '../names.ts';
+import { mendServices } from '../objects/ensure.ts';
+import { claimSizeOf } from '../objects/made-with.ts';
+import { amountOf } from '../spec/quantity.ts';
+import { hasBegun, isOpen, type Notes } from '../state.ts';
+import { deletions } from '../steps/deletions.ts';
+import { recordNotes } from '../steps/plan.ts';
+import { keepClaim } from '../storage/keep-until.ts';
+import { fateOf, notesOn, takeClaim } from '../storage/pvc-retention.ts';
+import { byName, type Decided, highestNumber, type Situation, type World } from '../world.ts';
+import { firstTier } from './deletion.ts';
+import { afterRestore, withRestoredUids } from './restored-namespace.ts';
+
+/** What comes before anything is done for a cluster, whatever its database. */
+
+export const paused: Situation = {
+  reason: 'Paused',
+  decide: ({ template }) =>
+    template.paused
+      ? { message: 'spec.paused is true: nothing is touched', requeueAfterMs: 30_000 }
+      : undefined,
+};
+
+export const badName: Situation = {
+  reason: 'InvalidName',
+  decide({ cluster, template }) {
+    // The services for clients outside end in the number of a member.
+    const outside = template.external ? ['external-999'] : [];
+    const problem = nameProblem(cluster.name, [...(template.roles ?? []), ...outside]);
+    if (problem === undefined) return undefined;
+    return {
+      message: problem,
+      blocked: {
+        rule: 'the name of a cluster becomes the name of its services and hosts, so it must be a DNS label',
+        evidence: problem,
+        action: 'create the resource again under a name that is a DNS label',
+      },
+    };
+  },
+};
+
+/** `500m` is half a byte. A cluster that has volumes goes on: some provisioners ignore the size. */
+export function sizeRefused({ template, facts, notes }: World): Decided | undefined {
+  const size = claimSizeOf(template) ?? '';
+  const hasClaims = facts.claims.ok && facts.claims.value.length > 0;
+  if (notes?.formed || hasClaims || (amountOf(size) ?? Number.POSITIVE_INFINITY) >= 2 ** 20) return undefined;
+  const evidence = `${template.paths.claim}: a size of "${size}" is less than 1Mi`;
+  const action = `write it with a unit, e.g. ${/^[1-9]\d*m$/.test(size) ? `${size.slice(0, -1)}Mi` : '10Gi'}`;
+  return { message: evidence, blocked: { rule: 'a volume has room for a database', evidence, action } };
+}
+
+/** Its cluster runs already, by the hands of the operator whose API this is: another would begin beside it, and empty. */
+export const runByAnother: Situation = {
+  reason: 'RunByAnother',
+  decide({ facts: { formerPods }, notes }) {
+    if (!formerPods || hasBegun(notes)) return undefined;
+    if (!formerPods.ok) return { message: formerPods.error, requeueAfterMs: 1000 };
+    const names = formerPods.value.join(', ');
+    if (names === '') return undefined;
+    return {
+      message: `pods of another operator run this cluster: ${names}`,
+      about: formerPods.value,
+      blocked: {
+        rule: 'a cluster that another operator has begun is not begun a second time, without its data',
+        evidence: `${names}: made by another operator, and untouched`,
+        action:
+          'to bring its data along: back it up, delete the resource and these pods, apply the resource again, and restore the backup',
+      },
+      requeueAfterMs: 10_000,
+    };
+  },
+};
+
+/** Objects of an earlier resource of the same name. The API has a newer uid, so that resource is gone for sure. */
+export const predecessorLeft: Situation = {
+  reason: 'PredecessorLeft',
+  decide({ facts, resource, rules }) {
+    const restored = afterRestore(facts);
+    if (restored) return restored;
+    const orphans = firstTier(facts, isOrphan);
+    if (orphans) {
+      const names = orphans.objects.map((object) => `${orphans.type} ${object.name}`).join(', ');
+      return {
+        message: `objects that belong to no resource carry this cluster's labels: ${names}`,
+        about: orphans.objects.map((object) => object.name),
+        blocked: {
+          rule: 'what this resource does not own is neither used nor deleted',
+          evidence: `${names}: no owner reference to a resource of kind ${rules.resource.kind}`,
+          action:
+            'choose another name for this cluster. Or save what you need of them, and then delete them or remove their labels',
+        },
+        requeueAfterMs: 10_000,
+      };
+    }
+    const isLeft = ({ ownerUid }: OwnedFact) => ownerUid !== null && ownerUid !== resource.uid;
+    // Claims that outlive their cluster are for `dataFound`.
+    const left = firstTier(facts, (object) => isLeft(object) && object.afterDelete === undefined);
+    if (!left) return undefined;
+    return {
+      message: `${left.objects.length} ${left.type}(s) of a deleted resource of this name are still being deleted`,
+      steps: deletions(left, 'left by a deleted resource of this name'),
+      requeueAfterMs: 1000,
+    };
+  },
+};
+
+/** Somebody has changed the note that says with which backup it begins: without it, it would begin empty. */
+export const originDamaged: Situation = {
+  reason: 'OriginDamaged',
+  decide: ({ resource: { origin }, notes }) =>
+    (origin === 'damaged' && !isOpen(notes)) || (!origin && notes?.loading)
+      ? {
+          message: `the annotation ${originAnnotation} cannot be read`,
+          blocked: {
+            rule: 'a cluster that is to begin with a backup never begins without it',
+            evidence: `the annotation ${originAnnotation} is not as the restore wrote it`,
+            action: 'delete the resource, and restore the backup again',
+          },
+        }
+      : undefined,
+};
+
+/** What is kept for a while says so, and goes by itself. */
+const isOrphan = ({ ownerUid, keepUntilMs }: OwnedFact & Partial<ClaimFact>): boolean =>
+  ownerUid === null && keepUntilMs === undefined;
+
+/**
+ * The claims of a deleted cluster of this name, which nothing uses any more: they become this one's, with the notes that they have. So
+ * members return with their data, as after a loss of all pods.
+ */
+export const dataFound: Situation = {
+  reason: 'DataFound',
+  decide(world) {
+    const { facts, cluster, notes, nowMs, resource } = world;
+    const left = (facts.claims.ok ? facts.claims.value : [])
+      .filter(({ ownerUid }) => ownerUid !== null && ownerUid !== cluster.uid)
+      .sort(byName);
+    if (left.length === 0) return undefined;
+    const about = left.map(({ name }) => name);
+    const names = about.join(', ');
+    const waits = { about, requeueAfterMs: 1000 };
+    // Whoever applied it in time has the data, however late the first pass comes: it may have been paused, or Quorate away.
+    if (fateOf(cluster.name, left, resource.createdAtMs).isOver) {
+      const steps = deletions({ type: 'claim', objects: left }, 'left by a deleted resource of this name');
+      return { message: `${names}: left by a deleted resource of this name, and deleted`, steps, ...waits };
+    }
+    if (left.some(({ deleting }) => deleting))
+      return { message: `waiting until those of ${names} are gone that are being deleted`, ...waits };
+    if (resource.origin && !notes) {
+      const { untilMs } = fateOf(cluster.name, left, nowMs);
+      const stays = 'its cluster was deleted, and the one of this name begins with a backup';
+      return {
+        message: `${names}: ${stays}`,
+        steps: left.map((claim) => keepClaim(claim, untilMs, stays, true)),
+        ...waits,
+      };
+    }
+    const found = withRestoredUids(notesOn(cluster.name, left), left);
+    const why = 'it has the data of the deleted cluster of this name';
+    return {
+      message: `${why}: ${names}`,
+      steps: [
+        ...(found && !isDeepStrictEqual(found, notes) ? [recordNotes(world, found, why)] : []),
+        ...left.map((claim) => takeClaim(world, claim, found, why, new Date(nowMs).toISOString())),
+      ],
+      ...waits,
+    };
+  },
+};
+
+/**
+ * All that it begins with is recorded, and both its services are there, before the first member is made. `notesOf`: what else there is
+ * to note.
+ */
+export const notBegunWith = <Where extends World>(
+  seedsOf: (world: Where) => number,
+  notesOf: (world: Where) => Partial<Notes> = () => ({}),
+): Situation<Where> => ({
+  reason: 'NotBegun',
+  decide(world) {
+    const { notes, rules, template, wantedVersion: version } = world;
+    if (hasBegun(notes)) return undefined;
+    const seeds = seedsOf(world);
+    const before = rules.isGapless ? rules.firstNumber - 1 : highestNumber(world);
+    const seedGroups = template.groups && { seedGroups: template.groups.wanted.slice(0, seeds) };
+    const begun = {
+      ...notesOf(world),
+      ...seedGroups,
+      seeds,
+      lastNumber: before + seeds,
+      formed: false,
+      version,
+    };
+    const why = `a new cluster of ${seeds} members: recorded before the first is made, so that it never begins twice`;
+    return {
+      message: why,
+      steps: [recordNotes(world, begun, why), ...mendServices({ ...world, notes: begun }, false)],
+    };
+  },
+});
+
+export const notBegun: Situation = notBegunWith(({ template }) => template.members);
+
+/** Nothing is left that had any data. */
+export const allLost: Situation = {
+  reason: 'AllLost',
+  decide({ notes, pods, claims }) {
+    if (!notes?.formed || pods.length > 0 || claims.some(isKept)) return undefined;
+    const evidence = 'every pod and every claim of its members is gone';
+    return {
+      message: evidence,
+      blocked: {
+        rule: 'a cluster that had data never begins again without it by itself',
+        evidence,
+        action: 'restore a backup; or delete the resource and create it again for an empty cluster',
+      },
+      requeueAfterMs: 10_000,
+    };
+  },
+};

@@ -1,0 +1,120 @@
+import type { Blocked, Condition, Step } from '../../reconciler/contract.ts';
+import { digest, sortedJson } from '../../reconciler/digest.ts';
+import type { PodFact } from '../facts/facts.ts';
+import { differingFields } from '../status/spec-applied.ts';
+import { recordNotes } from '../steps/plan.ts';
+import type { Decided, World } from '../world.ts';
+
+/**
+ * The notes keep the last `spec.config` with which the cluster was healthy. When the database refuses a newer one, or crashes with it,
+ * that is noted too. From then on the cluster is planned with the one that worked, so no other member starts with the bad one. Pure.
+ */
+
+const path = 'spec.config';
+
+const configOf = ({ spec }: World): string => sortedJson(spec.config ?? {});
+
+/** Another version of the database may take what this one has refused. */
+const attemptOf = (world: World): string => digest([configOf(world), world.template.version]);
+
+const hasConfig = (world: World, pod: PodFact): boolean =>
+  !differingFields(world, pod).some((field) => field === path || field === world.template.config?.path);
+
+export interface Trial<Where> {
+  /** What to plan with. */
+  world: Where;
+  /** What must be noted before anything else is done. */
+  decided?: Decided;
+  /** Why `spec.config` is not in force. */
+  blocked?: Blocked;
+}
+
+/** `worldFor` gives the world for another spec. */
+export function tryConfig<Where extends World>(
+  world: Where,
+  worldFor: (spec: Where['spec']) => Where,
+): Trial<Where> {
+  const { notes, rules, spec, template, pods } = world;
+  // No configuration at all needs no note until there is one.
+  const working = notes?.workingConfig ?? '{}';
+  if (!world.resource.tracksSettings) return { world };
+  if (!notes?.formed || template.paused || working === configOf(world)) return { world };
+  const older = { ...spec, config: parsed(working) };
+  if (!rules.resource.spec.safeParse(older).success) return { world };
+  const before = worldFor(older);
+  const noting = (more: object, why: string): Trial<Where> => ({
+    world,
+    decided: { message: why, steps: [recordNotes(world, { ...notes, ...more }, why)], requeueAfterMs: 100 },
+  });
+  if (notes.workingConfig === undefined) {
+    const isNew = pods.some((pod) => pod.ready && hasConfig(before, pod) && !hasConfig(world, pod));
+    return isNew
+      ? noting({ workingConfig: working }, `${path} is new: members have worked without it`)
+      : { world };
+  }
+  const attempt = attemptOf(world);
+  if (notes.refusedConfig?.attempt === attempt)
+    return { world: before, blocked: blockedBy(notes.refusedConfig.why) };
+  const why = refusalIn(world) ?? crashIn(world, before);
+  return why ? noting({ refusedConfig: { attempt, why } }, `${path} is rolled back: ${why}`) : { world };
+}
+
+function parsed(text: string): unknown {
+  try {
+    return text === '{}' ? undefined : JSON.parse(text);
+  } catch {
+    // The schema refuses it.
+    return text;
+  }
+}
+
+function refusalIn({ pods, template }: World): string | undefined {
+  const wanted = digest(template.config?.text ?? '');
+  return pods.find(({ refusal }) => refusal?.text === wanted)?.refusal?.why;
+}
+
+/** A member crashes again and again since it has the new settings, and none has started well with them. */
+function crashIn(world: World, before: World): string | undefined {
+  const { pods, rules, template } = world;
+  const changed = pods.filter((pod) => !pod.deleting && hasConfig(world, pod) && !hasConfig(before, pod));
+  const isLive = rules.takes?.(template.config?.text ?? '', before.template.config?.text ?? '');
+  if (!isLive && changed.some(({ ready }) => ready)) return undefined;
+  const crashing = changed.find(
+    ({ hindrance, hasOlderCrash }) =>
+      hindrance?.words.startsWith('CrashLoopBackOff') && !hindrance.lacksRoom && !hasOlderCrash,
+  );
+  return crashing && `${crashing.name} does not start with it: ${crashing.hindrance?.words}`;
+}
+
+const blockedBy = (evidence: string): Blocked => ({
+  rule: 'members run with the last spec.config that worked',
+  evidence,
+  action: 'correct spec.config. To try the same one again, set it back first',
+});
+
+const refused = 'SettingsRefused';
+
+/** Healing goes on meanwhile. When nothing is left to do, the cluster is blocked. */
+export const withTrial = (
+  { blocked }: Trial<World>,
+  [reason, decided]: [string, Decided],
+): [string, Decided] =>
+  blocked && reason === 'Healthy'
+    ? [refused, { ...decided, message: blocked.evidence, blocked }]
+    : [reason, decided];
+
+export const notApplied = ({ evidence }: Blocked): Condition => ({
+  type: 'SpecApplied',
+  status: 'False',
+  reason: refused,
+  message: `${path} is not in force: ${evidence}`,
+});
+
+/** For a cluster that is healthy with the spec's own settings. */
+export function noteWorking(world: World): Step[] {
+  if (!world.notes || !world.resource.tracksSettings) return [];
+  const { refusedConfig, workingConfig = '{}', ...notes } = world.notes;
+  if (workingConfig === configOf(world) && !refusedConfig) return [];
+  const why = `${path} works: members fall back to it if a later one does not`;
+  return [recordNotes(world, { ...notes, workingConfig: configOf(world) }, why)];
+}

@@ -1,0 +1,71 @@
+import type { Answer } from '../../reconciler/contract.ts';
+import type { ClaimFact, Facts, OwnedFact } from '../facts/facts.ts';
+import { keepUntilText } from '../objects/pvc.ts';
+import { deletions, type Tier } from '../steps/deletions.ts';
+import { endAside, keepClaim, orphanClaim } from '../storage/keep-until.ts';
+import { fateOf } from '../storage/pvc-retention.ts';
+import { byName, type Decided } from '../world.ts';
+
+/** Deleting whole clusters: pods first, so that no member loses its disk while it runs, then claims, then the rest. */
+
+/**
+ * The cluster's resource is gone or going: everything it owned follows, claims only when their time is over. Kubernetes' garbage
+ * collector does the same with all else, without order; whoever comes second finds nothing left. Objects that were orphaned on
+ * purpose have no owner and stay.
+ */
+export function goneDecision(facts: Facts, nowMs: number): Decided {
+  if (facts.resource?.orphaning) {
+    return { message: 'the resource is deleted, and what it owns stays', requeueAfterMs: 1000 };
+  }
+  const uid = facts.resource?.uid;
+  const isOwn = ({ ownerUid }: OwnedFact) => (uid === undefined ? ownerUid !== null : ownerUid === uid);
+  const claims = facts.claims.ok ? facts.claims.value.filter(isOwn).sort(byName) : [];
+  if (uid === undefined && claims.some(({ isRestored }) => isRestored))
+    return { message: 'the PVCs were restored, and wait for their resource' };
+  const isOrphaned =
+    uid === undefined && firstTier({ ...facts, claims: nothing }, ({ ownerUid }) => ownerUid === null);
+  if (isOrphaned && claims.length > 0) {
+    const message = 'the resource is deleted, and what it owned stays: its claims, too';
+    return { message, steps: claims.map((claim) => orphanClaim(claim, 'what was orphaned stays')) };
+  }
+  const { isOver, untilMs } = fateOf(facts.name, claims, nowMs);
+  const aside = endAside(facts, nowMs);
+  const tier = firstTier(
+    facts,
+    (object) => isOwn(object) && (isOver || !claims.includes(object as ClaimFact)),
+  );
+  const kept = isOver ? [] : claims.filter(({ deleting }) => !deleting);
+  const why = 'its cluster is deleted, and finds its data if it is applied again';
+  const steps = [
+    ...(tier ? deletions(tier, 'its cluster is deleted') : []),
+    ...kept
+      .filter(({ keepUntilMs }) => untilMs !== null && keepUntilMs === undefined)
+      .map((claim) => keepClaim(claim, untilMs ?? 0, why)),
+    ...aside.steps,
+  ];
+  const dueMs = Math.min(tier ? 1000 : (untilMs ?? Infinity) - nowMs, aside.dueMs);
+  const stay = `${kept.length} claim(s) stay until ${untilMs === null ? 'a person deletes them' : keepUntilText(untilMs)}`;
+  const message = tier
+    ? `the resource is deleted: first ${tier.objects.length} ${tier.type}(s) go, then the rest`
+    : kept.length > 0
+      ? `the resource is deleted: ${stay}`
+      : 'the resource is deleted and nothing of it is left';
+  return { message, steps, ...(Number.isFinite(dueMs) && dueMs > 0 && { requeueAfterMs: dueMs }) };
+}
+
+const nothing: Answer<never[]> = { ok: true, value: [] };
+
+/** The objects that must go before all others, of those that `which` picks. */
+export function firstTier(
+  facts: Facts,
+  which: (object: OwnedFact & Partial<ClaimFact>) => boolean,
+): Tier | undefined {
+  const pick = (answer: Answer<OwnedFact[]>) => (answer.ok ? answer.value.filter(which).sort(byName) : []);
+  const tiers: Tier[] = [
+    { type: 'pod', objects: pick(facts.pods) },
+    { type: 'claim', objects: pick(facts.claims) },
+    { type: 'service', objects: pick(facts.services) },
+    { type: 'budget', objects: pick(facts.budgets) },
+  ];
+  return tiers.find((tier) => tier.objects.length > 0);
+}

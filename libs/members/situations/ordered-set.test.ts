@@ -1,0 +1,90 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { PodFact, ResourceFact } from '../facts/facts.ts';
+import { claimFact } from '../facts/objects.ts';
+import { podFact } from '../facts/pod.ts';
+import { memberClaim } from '../objects/pvc.ts';
+import { cluster, podOf, rules } from '../testing/rules.ts';
+import { type World, worldOf } from '../world.ts';
+import { correcting, renewing, starting, waiting } from './ordered-set.ts';
+
+const spec = { version: '1.0.0', pod: {}, claim: {} };
+
+/** Three members are wanted. The first has begun and is not ready; these have their claims. */
+function beginning(claims: number[] = []): World {
+  const first: PodFact = podFact(rules, podOf(1, spec));
+  const kept = claims.flatMap((number) => {
+    const claim = memberClaim(rules, cluster, rules.template(spec), number);
+    return claim ? [{ ...claimFact(rules, claim), phase: 'Bound' }] : [];
+  });
+  const resource: ResourceFact = {
+    ...{ uid: cluster.uid, resourceVersion: '1', createdAtMs: 0, deleting: false, orphaning: false },
+    notes: { state: 'absent' },
+  };
+  const facts = {
+    ...{ namespace: cluster.namespace, name: cluster.name, resource, members: {}, nodes: {} },
+    pods: { ok: true as const, value: [first] },
+    claims: { ok: true as const, value: kept },
+    services: { ok: true as const, value: [] },
+    budgets: { ok: true as const, value: [] },
+  };
+  return worldOf(rules, spec, facts, resource, 0);
+}
+
+test('while the first of three members begins, none is said to be ready', () => {
+  const decided = waiting.decide(beginning());
+  assert.equal(decided?.message, '0 of 3 members are ready; waiting for example-1');
+});
+
+test('a member that begins waits until all before it are ready; one that has its data does not', () => {
+  const startedBeside = (claims: number[]) =>
+    starting.decide(beginning(claims))?.steps?.map(({ step, subject }) => `${step} ${subject}`);
+  assert.equal(startedBeside([1]), undefined);
+  assert.deepEqual(startedBeside([1, 3]), ['createPod example-3']);
+});
+
+test('a member whose last change has not reached it yet is not changed again: that might be taken for its end', () => {
+  const world = beginning();
+  const changed = (containerId: string) => {
+    const pods = world.pods.map((pod) => ({ ...pod, version: '2.0.0', changedFrom: 'first', containerId }));
+    return correcting.decide({ ...world, pods })?.steps?.map(({ step }) => step);
+  };
+  assert.equal(changed('first'), undefined);
+  assert.deepEqual(changed('second'), ['setImage']);
+});
+
+test('a member that tries a new version is made again for other changes when that is proven, or cannot start', () => {
+  const world = { ...beginning([1]), wantedVersion: '2.0.0' };
+  const changed = (proven: string, hindrance: PodFact['hindrance'] = null) => {
+    const pods = world.pods.map((pod) => ({ ...pod, version: '2.0.0', hindrance }));
+    const template = { ...world.template, version: proven, pod: { labels: { team: 'a' } } };
+    return correcting.decide({ ...world, pods, template })?.steps?.map(({ step }) => step);
+  };
+  assert.equal(changed('1.0.0'), undefined);
+  assert.deepEqual(changed('2.0.0'), ['deletePod']);
+  const failing = { reason: 'ContainerFailing' as const, words: '', sinceMs: 0, runsSinceMs: null };
+  assert.deepEqual(changed('1.0.0', failing), ['deletePod']);
+});
+
+test('a member whose claim is being deleted is not made again: its data would go with its pod', () => {
+  const world = beginning([1]);
+  const pods = world.pods.map((pod) => ({ ...pod, ready: true }));
+  const claims = world.claims.map((claim) => ({ ...claim, deleting: true }));
+  const template = { ...world.template, pod: { labels: { team: 'a' } } };
+  const decided = renewing.decide({ ...world, pods, claims, template });
+  assert.deepEqual([decided?.steps, decided?.about], [undefined, ['example-1']]);
+  assert.match(decided?.blocked?.evidence ?? '', /labels changed, and the claim example-1 is being deleted/);
+});
+
+test('a member that wants its backup again is made again without it, if the cluster has formed and its data has a claim', () => {
+  const decidedFor = (formed: boolean, claims: number[]) => {
+    const world = beginning(claims);
+    const hindrance = { reason: 'ContainerFailing' as const, words: '', sinceMs: 0, runsSinceMs: null };
+    const pods = world.pods.map((pod) => ({ ...pod, restores: true as const, hindrance }));
+    const notes = { lastNumber: 1, seeds: 1, formed, version: '1.0.0' };
+    return correcting.decide({ ...world, pods, notes })?.steps?.map(({ step }) => step);
+  };
+  assert.deepEqual(decidedFor(true, [1]), ['deletePod']);
+  assert.equal(decidedFor(false, [1]), undefined);
+  assert.equal(decidedFor(true, []), undefined);
+});

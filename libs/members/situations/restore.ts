@@ -1,0 +1,118 @@
+import { labelsOf, type Step } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
+import type { FillJob, FillProgress } from '../backup/job.ts';
+import type { Origin } from '../backup/origin.ts';
+import { deletePod, jobPod, sourceOf, tryAgain } from '../backup/pod.ts';
+import { sizeText } from '../backup/size.ts';
+import { servesIn } from '../facts/serving.ts';
+import { type ClusterName, memberHost } from '../names.ts';
+import { ownerReference } from '../objects/owned.ts';
+import { isOpen } from '../state.ts';
+import type { CreateObject } from '../steps/objects.ts';
+import { recordNotes } from '../steps/plan.ts';
+import { certificateFiles, clientFiles } from '../tls/certificates.ts';
+import type { Situation, World } from '../world.ts';
+
+/**
+ * For a database whose members cannot begin with files of a backup (`isLoaded` in its rules). All begin empty, and a pod brings
+ * the backup in as a client would. The cluster has formed when that is done, and its service for clients leads nowhere before.
+ * One whose members join one at a time has to form first. It notes `loading` from its beginning, which keeps clients away instead.
+ */
+
+/** By which such pods are found. They are no members. */
+export const loaderKey = ({ namespace, name }: ClusterName) => ({
+  engine: 'load',
+  namespace,
+  name,
+});
+
+/** What a pod has done counts for these very volumes: until the cluster has formed, a member that loses its own begins again empty. */
+const loaderName = ({ cluster, claims }: World): string =>
+  `${cluster.name}-load-${digest(claims.map(({ uid }) => uid)).slice(0, 8)}`;
+
+/** `receiversOf`: the numbers of the members that clients speak to. */
+export const loadingInto = <Where extends World>(
+  receiversOf: (world: Where) => number[],
+): Situation<Where> => ({
+  reason: 'Loading',
+  decide(world) {
+    const { resource, notes, facts, pods, nowMs } = world;
+    const { origin } = resource;
+    if (!origin || origin === 'damaged' || !notes || isOpen(notes)) return undefined;
+    if (pods.filter((pod) => servesIn(world, pod)).length < notes.seeds) return undefined;
+    const { loaders } = facts;
+    const waits = { requeueAfterMs: 1000 };
+    if (!loaders?.ok) return { message: 'the pod that brings the backup cannot be read', ...waits };
+    const pod = loaders.value.find(({ name }) => name === loaderName(world));
+    if (pod?.isVerified) {
+      const { loading, ...loaded } = notes;
+      const why = `pod ${pod.name} has brought the backup in`;
+      return loading && { message: why, steps: [recordNotes(world, loaded, why)], requeueAfterMs: 100 };
+    }
+    const message = `pod ${loaderName(world)}: brings the backup in ${origin.folder}`;
+    // Two would take each other's messages for their own.
+    if (!pod)
+      return {
+        message,
+        steps: loaders.value.length > 0 ? [] : [createLoader(world, origin, receiversOf(world), message)],
+        ...waits,
+      };
+    if (!['Succeeded', 'Failed'].includes(pod.phase)) {
+      const more = pod.trouble ?? (pod.progress && howFar(pod.progress));
+      return { message: more ? `${message}: ${more}` : message, about: [pod.name], ...waits };
+    }
+    const evidence = `pod ${pod.name}: ${pod.failed?.message ?? 'ended without a word'}`;
+    if (pod.failed?.retryable === false) {
+      const rule = 'a cluster that is to begin with a backup never begins without it';
+      const action = `mend that, and kubectl delete pod ${pod.name}; or restore another backup`;
+      return { message: evidence, blocked: { rule, evidence, action }, requeueAfterMs: 10_000 };
+    }
+    return { message: evidence, steps: tryAgain(pod, 'the backup is brought anew', nowMs), ...waits };
+  },
+});
+
+function howFar({ stage, percent, sizeBytes }: FillProgress): string {
+  const size = sizeText(sizeBytes);
+  if (stage === 'finishing') return `all ${size} are sent, and the members finish their work on it`;
+  return `${percent}% of ${size} are ${stage === 'checking' ? 'checked' : 'sent'}`;
+}
+
+/** One for members of before must not write to the present ones. Before the cluster has formed, that of now stays as its witness. */
+export const loaderLeft: Situation = {
+  reason: 'LoaderLeft',
+  decide(world) {
+    const { facts, notes } = world;
+    const left = (facts.loaders?.ok ? facts.loaders.value : []).filter(
+      ({ name, deleting }) => !deleting && (isOpen(notes) || name !== loaderName(world)),
+    );
+    const why = 'it has no backup to bring any more';
+    if (left.length === 0) return undefined;
+    return {
+      message: `pod ${left[0]?.name}: ${why}`,
+      steps: left.map((pod) => deletePod(pod, why)),
+      requeueAfterMs: 200,
+    };
+  },
+};
+
+function createLoader(world: World, origin: Origin, receivers: number[], why: string): Step {
+  const { rules, cluster, template, pods } = world;
+  const tls = clientFiles(pods, template.tls?.clients?.own);
+  const job: FillJob = {
+    ...{ ...sourceOf(origin), engine: rules.name },
+    hosts: receivers.map((number) => memberHost(cluster, number)),
+    // Its text must not depend on the order of what was read.
+    ...(tls && { tls: certificateFiles.parse(tls) }),
+  };
+  const name = loaderName(world);
+  const object = jobPod({
+    ...{ image: origin.image, command: 'fill', job, place: origin, clusterName: cluster.name },
+    imagePullSecrets: template.pod.imagePullSecrets,
+    metadata: {
+      ...{ name, namespace: cluster.namespace, labels: labelsOf(loaderKey(cluster)) },
+      ownerReferences: [ownerReference(rules, cluster)],
+    },
+  });
+  const args: CreateObject = { type: 'pod', object };
+  return { step: 'createPod', subject: name, why, args };
+}

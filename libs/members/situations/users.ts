@@ -1,0 +1,35 @@
+import { type AccessFact, accessChange } from '../auth/users.ts';
+import type { Decided, Situation, World } from '../world.ts';
+
+/** The member that takes writes, what it was told last, and how a step comes to it. */
+interface Leader {
+  name: string;
+  access: AccessFact;
+  place: object;
+}
+
+/** Of many users, a reconcile reads only some Secrets. */
+function unread({ template, facts }: World, present: AccessFact): Decided | undefined {
+  const read = facts.users?.ok ? facts.users.value : undefined;
+  const missing =
+    read &&
+    template.users?.filter(({ name }) => !Object.hasOwn(present.users, name) && !Object.hasOwn(read, name));
+  return missing?.length
+    ? { message: `${missing.length} users are yet to be made`, requeueAfterMs: 1000 }
+    : undefined;
+}
+
+/** Users and databases are made, or changed, where writes are taken. All others get them as all other data. */
+export const accessChanged = <Where extends World>(
+  leaderOf: (world: Where) => Leader | undefined,
+): Situation<Where> => ({
+  reason: 'UsersChanged',
+  decide(world) {
+    const leader = leaderOf(world);
+    const change = leader && accessChange(world, leader.access);
+    if (!change) return leader && unread(world, leader.access);
+    const { why, ...args } = change;
+    const step = { step: 'changeAccess', subject: leader.name, why, args: { ...leader.place, ...args } };
+    return { message: why, steps: [step] };
+  },
+});

@@ -1,0 +1,92 @@
+import { z } from 'zod';
+import type { Template } from '../rules.ts';
+import { duration } from './duration.ts';
+
+/** Fields that the specs of all our own kinds have in common, so that who knows one knows all. */
+
+export const paused = z
+  .boolean()
+  .default(false)
+  .describe('While true, Quorate leaves everything of this cluster as it is.');
+
+export const preset = z
+  .string()
+  .regex(/^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$/, 'the name of a Preset')
+  .optional()
+  .describe(
+    'A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.',
+  );
+
+/** A quantity of the Kubernetes API, e.g. "10Gi". */
+export const quantity = z.string().regex(/^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$/, 'a quantity, e.g. "10Gi"');
+
+/** An image whose tag is `spec.version`. Not a pattern of the CRD: a stored resource that fails one cannot be patched. */
+export const repository = z
+  .string()
+  .refine((image) => /^(.*\/)?[^/:@]+$/.test(image), 'must have no tag: write that in spec.version');
+
+export const keepAfterDelete = duration
+  .optional()
+  .describe(
+    'How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once. Applied again within that time, it has its data. A day if absent.',
+  );
+
+export const replaceAfter = z
+  .string()
+  .regex(/^(never|[1-9][0-9]{0,5}[smhdw])$/, 'a length of time, e.g. "1h", or "never"')
+  .optional()
+  .describe(
+    'How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes if absent. With "never", not even a member whose node is deleted is replaced without a request.',
+  );
+
+export const storage = z.object({
+  size: quantity.default('10Gi').describe('How much each member has.'),
+  class: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('The storage class; that of the Kubernetes cluster if absent.'),
+  keepAfterDelete,
+});
+
+export type Storage = z.infer<typeof storage>;
+
+/** What a template says of its members' claims. */
+export const claimFor = ({
+  size,
+  class: storageClassName,
+  keepAfterDelete: keep,
+}: Storage): Pick<Template, 'claim' | 'keepAfterDelete'> => ({
+  claim: {
+    resources: { requests: { storage: size } },
+    ...(storageClassName !== undefined && { storageClassName }),
+  },
+  keepAfterDelete: keep?.toString(),
+});
+
+/** Where a spec that has these fields says what its members have in common. */
+export const ownPaths = {
+  version: 'spec.version',
+  image: 'spec.image',
+  variables: 'spec.pod.env',
+  claim: 'spec.storage',
+};
+
+/** Refuses each of the database's own settings that has a problem, under its name. */
+export const refuseSettings =
+  (problemOf: (name: string, value: unknown) => string | undefined) =>
+  (settings: Record<string, unknown>, context: z.RefinementCtx): void => {
+    for (const [name, value] of Object.entries(settings)) {
+      const message = problemOf(name, value);
+      if (message !== undefined) context.addIssue({ code: 'custom', path: [name], message });
+    }
+  };
+
+/** Whose password it is, the kind says. */
+export const password = z.object({
+  secret: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('The Secret that has it, as "password". If absent, one is made.'),
+});

@@ -1,0 +1,67 @@
+import type { Condition } from '../../reconciler/contract.ts';
+import { compareVersions } from './versions.ts';
+
+/** What is known of the releases of a database, and the condition that warns of an old one. Pure. */
+
+export interface Versions {
+  /** As its makers write it. */
+  product: string;
+  /** Of new clusters. The API server stores it in the resource, so a later default does not change a running cluster. */
+  default?: string;
+  /** The oldest first. */
+  series: Series[];
+  /** For the docs: what holds for upgrades beside `upgradesFrom`. */
+  upgrades: string;
+}
+
+export interface Series {
+  /** What its versions begin with, e.g. "3.5". */
+  name: string;
+  /** The day from which its makers no longer fix it; `true` if that has passed and the day is not known. */
+  endOfLife?: string | true;
+  /** The oldest version that can be upgraded to it in one step. */
+  upgradesFrom?: string;
+  /** A long-term release that no upgrade may skip. */
+  isLts?: true;
+  /** The versions that the tests have run. */
+  tested?: string[];
+}
+
+export const seriesOf = ({ series }: Versions, version: string): Series | undefined =>
+  series.find(({ name }) => `${version}.`.startsWith(`${name}.`));
+
+const hasEnded = ({ endOfLife }: Series, nowMs: number): boolean =>
+  endOfLife === true || (endOfLife !== undefined && Date.parse(endOfLife) <= nowMs);
+
+/** A warning only: an old version is run like any other. */
+export function versionSupported(
+  versions: Versions,
+  version: string,
+  path: string,
+  nowMs: number,
+): Condition {
+  const type = 'VersionSupported';
+  const { product, series: all } = versions;
+  const series = seriesOf(versions, version);
+  const isOlder = series === undefined && compareVersions(version, all[0]?.name ?? '') < 0;
+  if (series ? hasEnded(series, nowMs) : isOlder) {
+    const since = typeof series?.endOfLife === 'string' ? ` since ${series.endOfLife}` : '';
+    const supported = all.filter((each) => !hasEnded(each, nowMs)).map(({ name }) => name);
+    const message = `${product} ${version} is end of life${since}, and gets no security fixes. Upgrade with ${path}; supported: ${supported.join(', ') || 'a later release'}`;
+    return { type, status: 'False', reason: 'EndOfLife', message };
+  }
+  if (series === undefined) {
+    const message = `${product} ${version} is not known to this version of Quorate`;
+    return { type, status: 'Unknown', reason: 'UnknownVersion', message };
+  }
+  return {
+    type,
+    status: 'True',
+    reason: 'Supported',
+    message: `${product} ${series.name} is supported by its makers`,
+  };
+}
+
+/** What is said of a `spec.version` that is none. YAML reads 17.10 as the number 17.1. */
+export const wholeVersion = (versions: Versions): string =>
+  `must be a whole version in quotes, e.g. "${versions.default}"`;

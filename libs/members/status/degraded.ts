@@ -1,0 +1,268 @@
+import type { Condition } from '../../reconciler/contract.ts';
+import { refusalCauses } from '../auth/refusals.ts';
+import { accessCauses } from '../auth/users.ts';
+import { type Hindrance, isKept, type NodeFact, type PodFact } from '../facts/facts.ts';
+import { servesIn } from '../facts/serving.ts';
+import { hostOf, nodeOf } from '../nodes/state.ts';
+import { certificateCauses } from '../tls/certificates.ts';
+import type { World } from '../world.ts';
+import { inNamespace } from './advice.ts';
+import { growthCauses, waitingCause } from './slow-pods.ts';
+
+/**
+ * What keeps a cluster from being as it is asked for and takes a person to mend: nodes, the scheduler, storage,
+ * images, and what a database itself complains of. For the condition Degraded, which names the object, what is said of it and what a person can do. Pure.
+ */
+export interface Cause {
+  reason: string;
+  /** What it hinders, e.g. `example-1`. */
+  object: string;
+  /** What is the matter, after the names of the objects. */
+  problem: string;
+  action: string;
+  sinceMs: number;
+}
+
+/** The most telling first: what comes later often follows from what comes before. */
+const precedence = [
+  'NodeNotReady',
+  'VolumeNodeUnavailable',
+  'PodTerminating',
+  'ClaimTerminating',
+  'ClaimPending',
+  'Unschedulable',
+  'ImagePull',
+  'DiskFull',
+  'ContainerFailing',
+  'PodFailed',
+  'ResizePending',
+  'VolumeNotGrown',
+  'PodNotStarting',
+  'MemberNotReady',
+];
+
+/** What is normal for a moment, e.g. a pod that waits until its claim is bound, is no cause before so long. */
+const patienceMs = 5000;
+/** A container that has run for so long again has got over what ended it. */
+const settledMs = 20_000;
+
+/**
+ * The condition for all causes, and when to look again for one that is still given time. `own` are those that the
+ * database tells of itself, the most telling first: they come before all others.
+ */
+export function degraded(world: World, own: Cause[] = []): { condition: Condition; requeueAfterMs?: number } {
+  const found = [
+    ...own,
+    ...refusalCauses(world),
+    ...causesOf(world),
+    ...certificateCauses(world),
+    ...accessCauses(world),
+  ];
+  const lasting = found.filter(({ sinceMs }) => world.nowMs - sinceMs >= patienceMs);
+  const early = found.filter((cause) => !lasting.includes(cause));
+  const requeueAfterMs = Math.min(...early.map(({ sinceMs }) => sinceMs + patienceMs - world.nowMs));
+  return {
+    condition: conditionOf(world, lasting),
+    ...(early.length > 0 && { requeueAfterMs }),
+  };
+}
+
+/** With its own words, if it has said or refused anything. A pod may be ready while its member does not serve. */
+function notServing({ rules, facts }: World, { name, ready }: PodFact): string {
+  const said = facts.members[name];
+  const why =
+    ready && said !== undefined && ((said as { error?: string }).error ?? rules.whyNotServing?.(said));
+  return why ? `${name} (${plain(why)})` : name;
+}
+
+function conditionOf(world: World, causes: Cause[]): Condition {
+  const { cluster, pods } = world;
+  const [first] = causes;
+  if (!first) {
+    const isSilent = ({ name }: PodFact) => world.facts.members[name]?.ok === false;
+    const unready = pods
+      .filter((pod) => !servesIn(world, pod) || isSilent(pod))
+      .map((pod) => notServing(world, pod));
+    const message =
+      unready.length > 0
+        ? `not ready, and no fault is known yet: ${unready.join(', ')}`
+        : 'nothing hinders the cluster';
+    return { type: 'Degraded', status: 'False', reason: 'NoHindrance', message };
+  }
+  // One sentence for all that suffer from the same.
+  const same = new Map<string, string[]>();
+  for (const { object, problem, action } of causes) {
+    const said = `${problem}. What you can do: ${inNamespace(action, cluster.namespace)}.`;
+    same.set(said, [...(same.get(said) ?? []), object]);
+  }
+  const message = [...same].map(([said, objects]) => `${objects.join(', ')}: ${said}`).join(' ');
+  return { type: 'Degraded', status: 'True', reason: first.reason, message };
+}
+
+function causesOf(world: World): Cause[] {
+  const ofPods = world.pods.flatMap((pod) => [
+    ...nodeCause(world, pod),
+    ...terminatingCause(world, pod),
+    ...claimTerminatingCause(world, pod),
+    ...podCause(world, pod),
+    ...roomCause(world, pod),
+    ...(pod.deleting || badNode(world, pod) !== undefined ? [] : waitingCause(world, pod)),
+  ]);
+  return [...ofPods, ...growthCauses(world)].sort(
+    (a, b) => precedence.indexOf(a.reason) - precedence.indexOf(b.reason) || (a.object < b.object ? -1 : 1),
+  );
+}
+
+/** `null` where the node is gone; `undefined` where it is well, or could not be asked. */
+function badNode({ facts }: World, { nodeName }: PodFact): NodeFact | null | undefined {
+  const answer = nodeName === null ? undefined : facts.nodes[nodeName];
+  if (!answer?.ok || answer.value?.ready) return undefined;
+  return answer.value;
+}
+
+function nodeCause(world: World, pod: PodFact): Cause[] {
+  const node = badNode(world, pod);
+  if (node === undefined) return [];
+  const { name: object, nodeName } = pod;
+  const said =
+    node === null
+      ? {
+          problem: `its node ${nodeName} does not exist any more`,
+          action: 'nothing: Kubernetes deletes such pods after a minute or two',
+        }
+      : {
+          problem: `its node ${nodeName} is not ready (${plain(node.words)})`,
+          action: `bring the node back; if its machine is gone for good, kubectl delete node ${nodeName}`,
+        };
+  return [{ reason: 'NodeNotReady', object, ...said, sinceMs: node?.sinceMs ?? 0 }];
+}
+
+/** A pod should have ended and is still there: nobody has confirmed that its process does not run any more. */
+function terminatingCause(world: World, pod: PodFact): Cause[] {
+  if (pod.endsByMs === null) return [];
+  const isLost = badNode(world, pod) !== undefined;
+  const why = isLost ? `its node ${pod.nodeName} does not confirm it` : 'it has not';
+  const wait = `see what it waits for: kubectl describe pod ${pod.name}`;
+  const force = `if the machine is gone for good, kubectl delete node ${pod.nodeName}; or, only if its process certainly runs no more, kubectl delete pod ${pod.name} --force --grace-period=0`;
+  return [
+    {
+      reason: 'PodTerminating',
+      object: pod.name,
+      problem: `it should have ended by ${new Date(pod.endsByMs).toISOString()} and ${why}`,
+      action: isLost ? force : wait,
+      sinceMs: pod.endsByMs,
+    },
+  ];
+}
+
+/** Somebody has deleted the claim of a member that runs: nothing shows it until the pod ends, and then the data is gone. */
+function claimTerminatingCause({ claims }: World, { name, claimName, hasRun, deleting }: PodFact): Cause[] {
+  const claim = claims.find((each) => each.name === claimName);
+  if (!claim?.deleting || !hasRun || deleting) return [];
+  return [
+    {
+      reason: 'ClaimTerminating',
+      object: name,
+      problem: 'its claim is being deleted, and is gone as soon as its pod ends',
+      action: 'see that other members have its data, or save it, before its pod ends',
+      sinceMs: 0,
+    },
+  ];
+}
+
+function podCause(world: World, pod: PodFact): Cause[] {
+  const { hindrance } = pod;
+  // What a pod says of itself is out of date where its node is lost, and does not matter where it is going.
+  if (!hindrance || pod.deleting || badNode(world, pod) !== undefined) return [];
+  const { reason, sinceMs, runsSinceMs } = hindrance;
+  if (runsSinceMs !== null && world.nowMs - runsSinceMs >= settledMs) return [];
+  const claim = claimCause(world, pod, hindrance) ?? volumeCause(world, pod, hindrance);
+  if (claim) return [claim];
+  const problem = `${problems[reason]}: ${plain(hindrance.words)}`;
+  if (hindrance.lacksRoom)
+    return [{ reason: 'DiskFull', object: pod.name, problem, action: makeRoom(world), sinceMs }];
+  return [{ reason, object: pod.name, problem, action: actionFor(world, reason), sinceMs }];
+}
+
+/** Its member runs on and is ready, and yet refuses writes. */
+function roomCause(world: World, { name: object }: PodFact): Cause[] {
+  const said = world.facts.members[object];
+  if (said === undefined || !world.rules.lacksRoom?.(said)) return [];
+  const problem = 'it has failed to write its files lately, as on a full disk, and may refuse writes';
+  return [{ reason: 'DiskFull', object, problem, action: makeRoom(world), sinceMs: 0 }];
+}
+
+const makeRoom = ({ template }: World): string =>
+  `raise the size in ${template.paths.claim}, or make room on the node if its volumes share a disk; delete none of the member's files`;
+
+/** A pod that cannot be scheduled because of its claim. */
+function claimCause(
+  world: World,
+  pod: PodFact,
+  { words, lacksVolume, sinceMs }: Hindrance,
+): Cause | undefined {
+  const claim = world.claims.find(({ name }) => name === pod.claimName);
+  if (!lacksVolume || !claim || !isKept(claim) || claim.phase === 'Bound') return undefined;
+  const storageClass = claim.storageClass === null ? 'the default one' : `"${claim.storageClass}"`;
+  return {
+    reason: 'ClaimPending',
+    object: pod.name,
+    problem: `its claim is ${claim.phase} (storage class: ${storageClass}), so it cannot be scheduled: ${plain(words)}`,
+    action: `make that storage class, or a volume that fits, or correct ${world.template.paths.claim}`,
+    sinceMs: Math.max(sinceMs, claim.createdAtMs),
+  };
+}
+
+/** A Pending pod whose local volume is on a node that takes no pods. Making room elsewhere would not help. */
+function volumeCause(world: World, pod: PodFact, { sinceMs }: Hindrance): Cause | undefined {
+  const { name, nodeName } = pod;
+  const [node, host] = [nodeOf(world, pod), hostOf(world, pod)];
+  if (nodeName !== null || node === undefined) return undefined;
+  const isUp = node?.ready && !node.outOfService;
+  if (isUp && !node.cordoned) return undefined;
+  const state = isUp
+    ? 'cordoned'
+    : node === null
+      ? 'deleted'
+      : node.outOfService
+        ? 'out of service'
+        : 'NotReady';
+  const { namespace } = world.cluster;
+  // Members that are numbered without gaps each have data of their own.
+  const otherwise = world.rules.isGapless
+    ? `to give up its data: kubectl delete pvc,pod ${name} -n ${namespace}`
+    : `to replace the member: quorate replace ${name} -n ${namespace}`;
+  return {
+    reason: 'VolumeNodeUnavailable',
+    object: name,
+    problem: `its local volume is on node ${host}, which is ${state}`,
+    action: `${isUp ? `kubectl uncordon ${host}` : 'bring the node back'}; or, ${otherwise}`,
+    sinceMs,
+  };
+}
+
+const plain = (words: string): string => words.trim().replace(/\.$/, '');
+
+const problems: Record<Hindrance['reason'], string> = {
+  Unschedulable: 'no node takes its pod',
+  ImagePull: 'its image cannot be pulled',
+  ContainerFailing: 'its container does not keep running',
+  PodFailed: 'its pod has ended for good',
+  ResizePending: 'its node does not give it the resources that are asked for',
+};
+
+function actionFor({ template, rules, cluster }: World, reason: Hindrance['reason']): string {
+  const replace = rules.isGapless
+    ? ''
+    : `. If its files are damaged: quorate replace POD -n ${cluster.namespace}`;
+  const actions: Record<Hindrance['reason'], string> = {
+    Unschedulable:
+      'make room on a node, or uncordon one, or correct spec.pod (nodeSelector, affinity, tolerations, resources)',
+    ImagePull: `correct ${template.paths.image}, or spec.version, or let the node reach the registry`,
+    ContainerFailing: `read its log with kubectl logs POD; --previous shows the run before${replace}`,
+    PodFailed: 'see why with kubectl describe pod POD; if its claim is left, the member returns by itself',
+    ResizePending:
+      'make room on the node, or correct spec.pod.resources, or delete the pod: it is made again where there is room',
+  };
+  return actions[reason];
+}

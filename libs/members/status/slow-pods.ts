@@ -1,0 +1,55 @@
+import type { PodFact } from '../facts/facts.ts';
+import type { World } from '../world.ts';
+import type { Cause } from './degraded.ts';
+
+/** Causes for what waits too long although nothing has failed: pods that are not ready, and volumes that do not grow. Pure. */
+
+const minuteMs = 60_000;
+
+export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
+  const { name: object, uid, unreadySinceMs, startingSinceMs, hasRun, hindrance, restores } = pod;
+  const { error } = (facts.members[object] ?? {}) as { error?: string };
+  const warning = facts.warnings?.[uid];
+  const cause = (reason: string, what: string, sinceMs: number, command: string): Cause[] => {
+    const problem = [what, error ?? warning].filter(Boolean).join(': ');
+    return [{ reason, object, problem, action: `see what it waits for: kubectl ${command} POD`, sinceMs }];
+  };
+  if (unreadySinceMs !== undefined)
+    return cause(
+      'MemberNotReady',
+      'it runs, and has not been ready for a minute or more',
+      unreadySinceMs + minuteMs,
+      'logs',
+    );
+  if (startingSinceMs === undefined || (hindrance && hindrance.runsSinceMs === null)) return [];
+  // To copy a member, to pull an image and to fetch a backup take their time.
+  if (hasRun)
+    return cause(
+      'MemberNotReady',
+      'it runs, and has not become ready in ten minutes',
+      startingSinceMs + 10 * minuteMs,
+      'logs',
+    );
+  if (restores && !warning) return [];
+  const sinceMs = startingSinceMs + (warning ? 1 : 10) * minuteMs;
+  return cause('PodNotStarting', 'its container has not started', sinceMs, 'describe pod');
+}
+
+export const growthCauses = ({ claims, facts }: World): Cause[] =>
+  claims.flatMap(({ name, uid, size, growing, deleting }): Cause[] => {
+    if (!growing || deleting) return [];
+    const words = facts.warnings?.[uid] ?? (growing.words || 'no resizer has taken it up');
+    const action = growing.words.includes('FileSystemResizePending')
+      ? `this driver grows a file system when its pod starts: kubectl delete pod ${name}`
+      : `see what the storage driver needs: kubectl describe pvc ${name}`;
+    const problem = `it has ${growing.capacity} of ${size}: ${words}`;
+    return [
+      {
+        reason: 'VolumeNotGrown',
+        object: `PVC ${name}`,
+        problem,
+        action,
+        sinceMs: growing.sinceMs + 2 * minuteMs,
+      },
+    ];
+  });

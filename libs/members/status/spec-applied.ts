@@ -1,0 +1,91 @@
+import type { Condition } from '../../reconciler/contract.ts';
+import type { ClaimFact, PodFact } from '../facts/facts.ts';
+import { memberNumber } from '../names.ts';
+import { externalPath, isAddressAwaited, whyUnreached } from '../objects/external-services.ts';
+import { claimMadeFor, claimSizeOf, partsAsked } from '../objects/made-with.ts';
+import { templateOf } from '../objects/member-template.ts';
+import type { Template } from '../rules.ts';
+import { amountOf } from '../spec/quantity.ts';
+import { claimOfPod, type World } from '../world.ts';
+
+/**
+ * Whether the members are as the spec of now asks for. Until all pods are, the condition SpecApplied names the fields and
+ * the pods, and `advice` tells what Quorate does about it, or what a person can do. A claim stays as it was made. `unused` are
+ * fields of the spec that have no effect. Pure.
+ */
+export function specApplied(world: World, advice: string, unused: string[] = []): Condition {
+  const older = new Map<string, string[]>();
+  const unreached = new Set<string>();
+  for (const pod of world.pods.filter(({ deleting }) => !deleting)) {
+    const number = memberNumber(world.cluster.name, pod.name) ?? 0;
+    const why = whyUnreached(world, number);
+    if (why) unreached.add(why);
+    const fields = differingFields(world, pod);
+    for (const path of new Set([...fields, ...(why ? [externalPath] : [])]))
+      older.set(path, [...(older.get(path) ?? []), pod.name]);
+  }
+  const type = 'SpecApplied';
+  const said = unused.map((path) => `${path} is accepted for compatibility and has no effect.`);
+  const growing = world.claims.flatMap(({ name, size, growing: has }) =>
+    has ? `PVC ${name} has ${has.capacity} of ${size}` : [],
+  );
+  if (older.size === 0 && growing.length > 0)
+    return { type, status: 'False', reason: 'VolumesGrowing', message: growing.join(', ') };
+  if (older.size === 0) {
+    const message = ['all members are as the spec asks for.', ...said].join(' ').replace(/\.$/, '');
+    return { type, status: 'True', reason: 'AsAsked', message };
+  }
+  const names = [...new Set([...older.values()].flat())].sort();
+  const paths = [...older.keys()].sort();
+  const changed = `${paths.join(', ')}: changed since ${names.join(', ')} ${names.length === 1 ? 'was' : 'were'} made.`;
+  const { claim } = world.template.paths;
+  const how = [
+    ...(paths.some((path) => path !== claim) ? [advice] : []),
+    ...[...unreached].map((why) => `Clients outside wait: ${why}.`),
+    ...(paths.includes(claim) ? [`${claim} applies to claims made from now on.`] : []),
+  ];
+  const message = [changed, ...how, ...said].join(' ').replace(/\.$/, '');
+  return { type, status: 'False', reason: 'PodsOlder', message };
+}
+
+/** Paths of the fields that the pod was not made with; none where it does not say what it was made with. */
+export function differingFields(world: World, pod: PodFact): string[] {
+  const template = templateOf(world, pod);
+  const { paths } = template;
+  const found: string[] = [];
+  if (pod.image !== template.imageOf(pod.version)) found.push(paths.image);
+  const { config } = template;
+  if (config && pod.config !== config.text) found.push(config.path);
+  if (pod.madeWith === null) return found;
+  const { parts, env } = pod.madeWith;
+  const wanted = partsAsked(template);
+  for (const path of new Set([...Object.keys(parts), ...Object.keys(wanted)]))
+    if (parts[path] !== wanted[path] && !isAddressAwaited(template, path)) found.push(path);
+  if (!isAsAsked(env, template.pod.env ?? [])) found.push(paths.variables);
+  const claim = claimOfPod(world, pod);
+  const isOfOtherClaim = claim ? !isAsked(claim, template) : template.claim !== undefined;
+  if (isOfOtherClaim) found.push(paths.claim);
+  return found;
+}
+
+/** A claim may have more than is asked for, since none can shrink. */
+function isAsked({ madeFor, size }: ClaimFact, template: Template): boolean {
+  if (madeFor === null) return true;
+  const [has, wanted] = [amountOf(size ?? ''), amountOf(claimSizeOf(template) ?? '')];
+  return madeFor === claimMadeFor(template) && (has === undefined || wanted === undefined || has >= wanted);
+}
+
+/** Whether what is there has all that was asked for; the API server fills in what was not. */
+function isAsAsked(present: unknown, wanted: unknown): boolean {
+  if (Array.isArray(wanted)) {
+    return (
+      Array.isArray(present) &&
+      present.length === wanted.length &&
+      wanted.every((each, index) => isAsAsked(present[index], each))
+    );
+  }
+  if (typeof wanted !== 'object' || wanted === null) return (present ?? '') === (wanted ?? '');
+  if (typeof present !== 'object' || present === null) return false;
+  const have = new Map(Object.entries(present));
+  return Object.entries(wanted).every(([field, value]) => isAsAsked(have.get(field), value));
+}

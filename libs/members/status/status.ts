@@ -1,0 +1,148 @@
+import { z } from 'zod';
+import type { PrinterColumn } from '../../kube/definition.ts';
+import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
+import { observedStatus } from '../../reconciler/status.ts';
+import { neededOf, servesIn } from '../facts/serving.ts';
+import { roleServiceName } from '../names.ts';
+import { placementSchema } from '../nodes/survival.ts';
+import { type Decided, type World, wantedNames } from '../world.ts';
+import { specApplied } from './spec-applied.ts';
+
+/** The status of all our own kinds, and how it is made. No text in it is empty: API servers before 1.21 take that for null. */
+
+const conditionTypes =
+  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would stop it. VersionSupported: False if the version is end of life. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on.';
+
+export const memberStatus = observedStatus(conditionTypes).extend({
+  phase: z
+    .enum(['Creating', 'Running', 'Failed'])
+    .optional()
+    .describe('Creating until it serves for the first time; Failed while it has ceased to; else Running.'),
+  members: z
+    .object({
+      ready: z.array(z.string()).optional().describe('Members that serve.'),
+      unready: z.array(z.string()).optional().describe('Members that do not, or not yet.'),
+    })
+    .optional()
+    .describe('The members by name.'),
+  placement: placementSchema.optional(),
+  readyMembers: z.number().int().optional().describe('How many members are ready.'),
+  currentVersion: z.string().optional().describe('The version that all members have at least.'),
+  targetVersion: z.string().optional().describe('The version being upgraded to; absent when none is.'),
+  serviceName: z.string().optional().describe('The service for clients.'),
+  binding: z
+    .object({ name: z.string().describe('Its name.') })
+    .optional()
+    .describe('The Secret that tells applications how to connect.'),
+});
+
+/** What `kubectl get` shows of a kind; `wantedPath` is where the spec says how many members there are to be. */
+export const memberColumns = (wanted: Omit<PrinterColumn, 'type'>): PrinterColumn[] => [
+  { ...wanted, type: 'integer' },
+  {
+    ...{ name: 'Ready', type: 'integer', jsonPath: '.status.readyMembers' },
+    description: 'Members that serve.',
+  },
+  {
+    ...{ name: 'Version', type: 'string', jsonPath: '.status.currentVersion' },
+    description: 'The version that runs.',
+  },
+  {
+    ...{ name: 'Phase', type: 'string', jsonPath: '.status.phase' },
+    description: 'Creating, Running or Failed.',
+  },
+  {
+    ...{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+    description: 'Since when it exists.',
+  },
+];
+
+/** How a cluster is, in the terms that all have in common. */
+export interface Health {
+  /** Whether clients are served, and the same in one sentence. */
+  serves: boolean;
+  sentence: string;
+  ready: string[];
+  unready: string[];
+  /** How many members there are to be. */
+  wanted: number;
+  /** How many there are, those that join or leave included. */
+  present: number;
+  /** Data is being moved to them, or away. */
+  isMoving?: boolean;
+  currentVersion: string;
+  /** What members are being brought to. */
+  targetVersion?: string | undefined;
+  /** It has served before. */
+  formed: boolean;
+  /** What a person can do where pods are not as the spec asks for. */
+  advice: string;
+}
+
+export function statusFor(world: World, reason: string, { message }: Decided, health: Health): ClusterStatus {
+  const { isMoving = false, currentVersion, targetVersion, formed } = health;
+  const { serves, sentence, ready, unready, wanted, present } = health;
+  const sizeReached = `no member comes or goes, ${wanted} wanted`;
+  return {
+    phase: !formed ? 'Creating' : serves ? 'Running' : 'Failed',
+    members: { ready, unready },
+    readyMembers: ready.length,
+    ...(currentVersion !== '' && { currentVersion }),
+    ...(targetVersion !== undefined && { targetVersion }),
+    serviceName: roleServiceName(world.cluster.name, world.template.roles?.[0] ?? 'client'),
+    conditions: [
+      condition('Available', serves, ['Serving', sentence], [reason, message]),
+      condition(
+        ...(['Recovering', formed && unready.length > 0] as const),
+        [reason, `not ready: ${unready.join(', ')}`],
+        ['MembersReady', formed ? 'all members are ready' : 'there is nothing to recover yet'],
+      ),
+      condition(
+        ...(['Scaling', formed && (present !== wanted || isMoving)] as const),
+        [reason, present === wanted || isMoving ? message : `${present} members, ${wanted} wanted`],
+        ['SizeReached', sizeReached],
+      ),
+      condition(
+        ...(['Upgrading', targetVersion !== undefined] as const),
+        ['RollingUpgrade', message],
+        ['NoUpgrade', 'no upgrade is under way'],
+      ),
+      specApplied(world, health.advice),
+    ],
+  };
+}
+
+/** The status of a cluster whose rules tell who serves. `health`: what a database knows better, or besides. */
+export function statusOf(
+  world: World,
+  reason: string,
+  decided: Decided,
+  health: Partial<Health> = {},
+): ClusterStatus {
+  const { pods, rules, template, notes, wantedVersion: version } = world;
+  const { members } = template;
+  const ready = pods.filter((pod) => servesIn(world, pod)).map(({ name }) => name);
+  const older = pods.find((pod) => !pod.deleting && pod.version !== '' && pod.version !== version);
+  return statusFor(world, reason, decided, {
+    serves: members === 0 || ready.length >= neededOf(rules, members),
+    sentence: `${ready.length} of ${members} members are ready`,
+    ready,
+    unready: wantedNames(world).filter((name) => !ready.includes(name)),
+    ...{ wanted: members, present: pods.length, formed: notes?.formed ?? ready.length > 0 },
+    currentVersion: older?.version ?? version,
+    targetVersion: older && version,
+    advice: 'They are changed one after another.',
+    ...health,
+  });
+}
+
+/** A condition with the reason and the sentence for whether it holds. */
+export function condition(
+  type: string,
+  holds: boolean,
+  yes: [reason: string, message: string],
+  no: [reason: string, message: string],
+): Condition {
+  const [reason, message] = holds ? yes : no;
+  return { type, status: holds ? 'True' : 'False', reason, message };
+}

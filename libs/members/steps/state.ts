@@ -1,0 +1,63 @@
+import { isDeepStrictEqual } from 'node:util';
+import { besideNotes } from '../../compat/objects.ts';
+import { isError } from '../../errors/catalogue.ts';
+import { type ResourceDefinition, resourceTypeOf } from '../../kube/definition.ts';
+import type { KubeObject } from '../../kube/object.ts';
+import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
+import { notesAnnotation } from '../state.ts';
+import { type TakeClaim, takeClaim } from './pvcs.ts';
+
+export interface RecordNotes<Notes = unknown> {
+  uid: string;
+  resourceVersion: string;
+  notes: Notes;
+  /** Other annotations that change at the same moment; `null` takes one off. */
+  annotations?: Record<string, string | null>;
+  /** Those that have the notes as well, with all else that they say, in this order. */
+  claims?: TakeClaim[];
+}
+
+/**
+ * Writes of its status are no change: each pass may lead to one, while the next pass is at work. `metadata.generation` stands for the spec,
+ * since a pass may work with the accepted one.
+ */
+const withoutStatus = ({ status: _status, spec: _spec, metadata, ...rest }: KubeObject) => {
+  const { resourceVersion: _version, managedFields: _fields, ...kept } = metadata;
+  return { ...rest, metadata: kept };
+};
+
+/**
+ * Writes the notes on the resource of this kind, unless it has changed since it was read, and then on claims. Only when all have
+ * them may be done what they allow.
+ */
+export function recordNotes(resource: ResourceDefinition): StepAction {
+  const type = resourceTypeOf(resource);
+  return async (args: RecordNotes, context: ActContext): Promise<StepOutcome> => {
+    const { key, kube, signal } = context;
+    const { namespace, name } = key;
+    const { uid, resourceVersion, notes, claims = [] } = args;
+    const text = JSON.stringify(notes);
+    const annotations = { [notesAnnotation]: text, ...besideNotes(context.resource, text) };
+    const own = { uid, annotations: { ...args.annotations, ...annotations } };
+    for (let version = resourceVersion; ; ) {
+      try {
+        await kube.patch(type, namespace, name, { metadata: { ...own, resourceVersion: version } }, signal);
+        break;
+      } catch (error) {
+        if (!isError(error, 'KUBE_CONFLICT')) throw error;
+      }
+      const present = await kube.get(type, namespace, name, signal);
+      const isAsSeen =
+        present !== undefined &&
+        context.resource?.metadata.resourceVersion === resourceVersion &&
+        isDeepStrictEqual(withoutStatus(present), withoutStatus(context.resource));
+      if (!isAsSeen) return { outcome: 'moved', detail: 'the resource changed since it was read' };
+      version = present.metadata.resourceVersion ?? '';
+    }
+    for (const claim of claims) {
+      const taken = await takeClaim(claim, context);
+      if (taken.outcome === 'moved') return { ...taken, detail: `claim ${claim.name}: ${taken.detail}` };
+    }
+    return { outcome: 'done', object: { kind: type.kind, name, uid } };
+  };
+}

@@ -1,0 +1,31 @@
+import { resourceTypes } from '../../kube/object.ts';
+import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
+import { entriesOf } from '../auth/password.ts';
+import { type AccessChange, passwordVersion } from '../auth/users.ts';
+
+/** How a database is told of its users. Each of these may be told again. */
+export interface AccessKeeper {
+  /** Makes the user, or changes its password. `version` is kept with it. */
+  keepUser(name: string, password: string, version: string): Promise<void>;
+  /** Makes the database, or gives it another owner. */
+  keepDatabase(name: string, owner: string): Promise<void>;
+  endUser(name: string): Promise<void>;
+}
+
+/** Tells a database what has changed. `secret`: by which versions of passwords are named. */
+export async function changeAccess(
+  keeper: AccessKeeper,
+  { users, databases, ended }: AccessChange,
+  secret: string,
+  { key, kube, signal }: ActContext,
+): Promise<StepOutcome> {
+  for (const { name, secret: from, version } of users) {
+    const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, from, signal));
+    if (password === undefined || passwordVersion(password, secret) !== version)
+      return { outcome: 'moved', detail: `secret ${from} has changed meanwhile` };
+    await keeper.keepUser(name, password, version);
+  }
+  for (const { name, owner } of databases) await keeper.keepDatabase(name, owner);
+  for (const name of ended) await keeper.endUser(name);
+  return { outcome: 'done' };
+}

@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { createMemoryKube } from '../../kube/memory-kube.ts';
+import { labels, resourceTypes } from '../../kube/object.ts';
+import { claimFact, resourceFact } from '../facts/objects.ts';
+import { memberClaim } from '../objects/pvc.ts';
+import { sharedSteps } from '../steps/table.ts';
+import { cluster, rules } from '../testing/rules.ts';
+import { worldOf } from '../world.ts';
+import { endAside, keepClaim } from './keep-until.ts';
+import { mendClaims } from './pvc-retention.ts';
+
+const key = { engine: 'db', namespace: cluster.namespace, name: cluster.name };
+const { signal } = new AbortController();
+const spec = { version: '1.0.0', pod: {}, claim: {} };
+
+/** One claim in a Kubernetes, what is seen of it, and how steps are done there. */
+function claimed() {
+  const kube = createMemoryKube();
+  const claim = memberClaim(rules, cluster, rules.template(spec), 1);
+  assert.ok(claim);
+  kube.put(resourceTypes.claim, claim);
+  const seen = () => kube.kept(resourceTypes.claim).map((each) => claimFact(rules, each));
+  const facts = () => ({ claims: { ok: true as const, value: seen() } });
+  const act = async (steps: { step: string; args: unknown }[]) => {
+    for (const { step, args } of steps) await sharedSteps(rules)[step]?.(args, { key, kube, signal });
+  };
+  return { kube, seen, facts, act };
+}
+
+test('a claim that is there says for how long it stays as soon as the spec says something else', async () => {
+  const { seen, facts, act } = claimed();
+  const resource = resourceFact(rules, { apiVersion: 'x/v1', kind: 'Database', metadata: cluster });
+  const nothing = { ok: true as const, value: [] };
+  const stepsNow = () => {
+    const others = { pods: nothing, services: nothing, budgets: nothing, members: {}, nodes: {} };
+    const all = { ...key, resource, ...others, ...facts() };
+    const world = worldOf(rules, spec, all, resource, 0);
+    return mendClaims({ ...world, template: { ...world.template, keepAfterDelete: '7d' } });
+  };
+  assert.equal(seen()[0]?.afterDelete?.keep, '1d');
+  await act(stepsNow());
+  assert.deepEqual([seen()[0]?.ownerUid, seen()[0]?.afterDelete?.keep], [cluster.uid, '7d']);
+  assert.deepEqual(stepsNow(), []);
+});
+
+test("a claim that is put aside is nobody's, stays until its time, and then goes", async () => {
+  const { kube, seen, facts, act } = claimed();
+  const untilMs = Date.parse('2026-12-24T18:00:00Z');
+  const [claim] = seen();
+  assert.ok(claim);
+  await act([keepClaim(claim, untilMs, 'a backup took its place', true)]);
+  assert.deepEqual([seen()[0]?.ownerUid, seen()[0]?.keepUntilMs], [null, untilMs]);
+  assert.deepEqual(endAside(facts(), untilMs - 5000), { steps: [], dueMs: 5000 });
+
+  const [kept] = kube.kept(resourceTypes.claim);
+  assert.equal(kept?.metadata.labels?.[labels.keepUntil], '2026-12-24T18.00.00Z');
+  await act(endAside(facts(), untilMs).steps);
+  assert.deepEqual(seen(), []);
+});

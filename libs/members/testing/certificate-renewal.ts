@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { resourceTypes } from '../../kube/object.ts';
+import type { storyWith } from './scenario.ts';
+
+type Story = ReturnType<typeof storyWith>;
+
+const dayMs = 24 * 3_600_000;
+
+/** From when on the certificates are valid that members have read, each once. */
+const read = ({ tls }: Story): Set<number | undefined> => new Set(tls().map((has) => has?.fromMs));
+
+/** Time passes, and the container of this member is never started, however often its pod is made again. */
+async function liveWithout(name: string, { node, pods, pass }: Story, passes: number): Promise<void> {
+  for (let count = 0; count < passes; count++) {
+    await pass();
+    const pod = pods().find(({ metadata, status }) => metadata.name === name && !status);
+    if (pod) node.adopt({ ...pod, status: { phase: 'Pending', podIP: '10.9.9.9' } });
+  }
+}
+
+/** Three members get a new certificate in time, though a fourth one never starts. */
+async function assertRenewedInTime(story: Story): Promise<void> {
+  const [before] = read(story);
+  story.edit({ members: 4 });
+  await liveWithout('example-4', story, 20);
+  story.skip(65 * dayMs);
+  await liveWithout('example-4', story, 20);
+  assert.ok(read(story).has(before), 'at first they wait for it');
+  story.skip(10 * dayMs);
+  await liveWithout('example-4', story, 100);
+  assert.ok(!read(story).has(before), 'then they do not');
+  assert.equal(story.node.running().length, 3);
+}
+
+/** Where one of three is lost, the others stay as they are for as long as they have valid certificates. */
+async function assertSpared(story: Story): Promise<void> {
+  const [lost, ...others] = story.pods();
+  assert.ok(lost);
+  const uids = others.map(({ metadata }) => metadata.uid);
+  story.node.kill(lost.metadata.name);
+  story.node.kube.remove(resourceTypes.pod, lost);
+  await liveWithout(lost.metadata.name, story, 20);
+  for (const days of [65, 10]) {
+    story.skip(days * dayMs);
+    await liveWithout(lost.metadata.name, story, 20);
+  }
+  // Nobody tells any more whom the others can spare.
+  for (const process of story.node.running()) process.hiddenTicks = Number.POSITIVE_INFINITY;
+  await liveWithout(lost.metadata.name, story, 20);
+  const left = story.pods().filter(({ metadata }) => metadata.name !== lost.metadata.name);
+  assert.deepEqual(
+    left.map(({ metadata }) => metadata.uid),
+    uids,
+  );
+}
+
+/** Members whose certificates have ended get another one, though nobody reaches them. */
+async function assertRenewedLate(story: Story): Promise<void> {
+  const [before] = read(story);
+  const old = story.node.running();
+  story.edit({ paused: true });
+  story.skip(100 * dayMs);
+  await story.pass();
+  for (const process of old) process.hiddenTicks = Number.POSITIVE_INFINITY;
+  story.edit({ paused: false });
+  await story.until('all have read another one', () => !read(story).has(before));
+  await story.settle();
+}
+
+/** What holds for databases whose members restart for a new certificate, of a story of three that speak TLS. */
+export const renewals: Record<string, (story: Story) => Promise<void>> = {
+  'members restart for a new certificate in time, though another one never starts': assertRenewedInTime,
+  'no member restarts for a new certificate that the others need': assertSpared,
+  'members whose certificates have ended restart for another one, though nobody reaches them':
+    assertRenewedLate,
+};

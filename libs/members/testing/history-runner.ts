@@ -1,0 +1,301 @@
+import assert from 'node:assert/strict';
+import { messageOf, QuorateError } from '../../errors/catalogue.ts';
+import { resourceTypeOf } from '../../kube/definition.ts';
+import type { Kube } from '../../kube/kube.ts';
+import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import type { Plan } from '../../reconciler/contract.ts';
+import { decide } from '../../reconciler/decide.ts';
+import { bindingSecretName } from '../auth/binding.ts';
+import { replaceAnnotation } from '../nodes/state.ts';
+import { notesAnnotation } from '../state.ts';
+import { assertFactsDecide } from './facts-decide.ts';
+import {
+  chosen,
+  collectGarbage,
+  disturbances,
+  isReady,
+  key,
+  type Moment,
+  nodeDisturbances,
+} from './faults.ts';
+import type { Stories, Story } from './random-histories.ts';
+
+/** Tells one story: lets things happen to a cluster in a simulated world, and runs its passes. */
+
+/** The resource is deleted and applied again. */
+export const undone = 'deletedAndAppliedAgain';
+export const forgotten = 'deletedForGood';
+export const replaced = 'replacementRequested';
+
+/** So many passes, with time between them, are enough to reach any goal. */
+const passesToGoal = 200;
+/** What is lost for good, and blocked for longer than any plan waits, stays so. */
+const passesToGiveUp = 50;
+
+/** Of so many passes, one is looked into, which costs more than to tell it. */
+const passesPerLook = 10;
+
+const death = new Error('its worker has died');
+
+/** The same API to a worker that dies after so many writes. */
+function dyingAfter(writes: number, kube: Kube): Kube {
+  let left = writes;
+  const mortal =
+    <Args extends unknown[], Result>(write: (...args: Args) => Promise<Result>) =>
+    async (...args: Args): Promise<Result> => {
+      if (left-- <= 0) throw death;
+      return write(...args);
+    };
+  const { create, apply, patch, delete: remove } = kube;
+  return {
+    ...kube,
+    create: mortal(create),
+    apply: mortal(apply),
+    patch: mortal(patch),
+    delete: mortal(remove),
+  };
+}
+
+export class Teller<Spec, Told extends Story<Spec>> {
+  readonly stories: Stories<Spec, Told>;
+  readonly story: Told;
+  readonly trace: string[] = [];
+  spec: Spec;
+  passes = 0;
+  /** Which pods got which images since the spec was changed. */
+  readonly images = new Set<string>();
+
+  constructor(stories: Stories<Spec, Told>, spec: Spec) {
+    this.stories = stories;
+    this.spec = spec;
+    this.story = stories.begin(spec);
+    this.apply(this.story.annotations);
+  }
+
+  /** Creates the resource, or what has the same name. */
+  apply(annotations: Story<Spec>['annotations'] = {}): void {
+    const type = resourceTypeOf(this.story.engine.resource);
+    const { namespace, name } = key;
+    const uid = `uid-of-the-resource-${this.passes}`;
+    this.story.node.kube.put(type, {
+      ...{ apiVersion: `${type.group}/${type.version}`, kind: type.kind },
+      metadata: { namespace, name, uid, annotations: { ...annotations } },
+      spec: structuredClone(this.spec) as object,
+    });
+  }
+
+  /** As kubectl does, and Kubernetes' garbage collector after it. */
+  delete(): void {
+    const { kube } = this.story.node;
+    const type = resourceTypeOf(this.story.engine.resource);
+    const [resource] = kube.kept(type);
+    if (!resource) return;
+    kube.remove(type, resource);
+    collectGarbage(kube, resource);
+  }
+
+  /** Deleted by mistake, and applied again after a while, whatever was done by then: its data is there. */
+  async undo(ticks: number): Promise<void> {
+    const { kube } = this.story.node;
+    // Before it has formed, nobody was promised anything.
+    const claims = kube
+      .kept(resourceTypes.claim)
+      .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+    const isUnused = claims.some(({ metadata }) =>
+      metadata.annotations?.[notesAnnotation]?.includes('"formed":false'),
+    );
+    const isUsed = claims.length > 0 && !isUnused;
+    this.delete();
+    await this.live(ticks - 1);
+    const isThere = ({ metadata, status }: KubeObject) =>
+      (status as { phase?: string } | undefined)?.phase !== 'Bound' ||
+      kube
+        .kept(resourceTypes.claim)
+        .some((claim) => claim.metadata.uid === metadata.uid && !claim.metadata.deletionTimestamp);
+    if (isUsed && !claims.every(isThere)) this.fail('the data of a deleted cluster is gone before its time');
+    this.apply(isUsed ? {} : this.story.annotations);
+  }
+
+  /** Deleted for good: nothing of it is left, and it begins again without its data. */
+  async forget(): Promise<void> {
+    const { kube } = this.story.node;
+    const { spec } = this;
+    this.spec = { ...spec, storage: { ...(spec as { storage?: object }).storage, keepAfterDelete: 0 } };
+    for (const resource of kube.kept(resourceTypeOf(this.story.engine.resource)))
+      resource['spec'] = structuredClone(this.spec);
+    // Pods of an earlier cluster may still be ending, and claims may change just when a pass notes that on them.
+    await this.live(6);
+    this.delete();
+    await this.live(10);
+    const left = kube.kept(resourceTypes.claim).filter((claim) => controllerOf(claim));
+    if (left.length > 0) this.fail(`${left.length} claims are left`);
+    this.spec = spec;
+    this.apply(this.story.annotations);
+  }
+
+  async live(moments: number): Promise<void> {
+    for (let count = 0; count < moments; count++) {
+      this.story.node.tick();
+      await this.pass();
+    }
+  }
+
+  async tell(moment: Moment): Promise<void> {
+    const { what, pick } = moment;
+    if (what === 'tick') this.story.node.tick();
+    else if (what === 'pass') await this.pass();
+    else if (what === 'interrupted pass') {
+      const count = Math.floor(pick / 2) % 5;
+      await this.pass(pick % 2 ? { steps: count } : { writes: count });
+    } else if (what === 'surprised pass') {
+      const others = Object.keys({ ...disturbances, ...this.stories.edits, ...this.stories.disturbances });
+      // What steps must notice before all else is that a member has stopped that was there for the plan.
+      const surprise = pick % 2 ? 'processFrozen' : chosen(others, pick / 2);
+      await this.pass({ meanwhile: () => this.happen({ ...moment, what: surprise ?? '' }) });
+    } else {
+      await this.happen(moment);
+      // An object without its labels is found by the name that it should have: the event of it wakes a pass, before
+      // anybody has changed what should be there.
+      if (what === 'labelsTakenOff') await this.pass();
+    }
+    this.assertNone(this.story.violations());
+  }
+
+  async happen({ what, pick, ticks }: Moment): Promise<void> {
+    const { node, engine } = this.story;
+    const edit = this.stories.edits[what];
+    this.trace.push(`* ${what} ${pick} ${ticks}`);
+    // No pod of a deleted cluster ends on a node that is off.
+    if (what === undone || what === forgotten) node.machines.restoreAll();
+    if (what === replaced) await this.requestReplacement(pick);
+    if (what in nodeDisturbances) {
+      nodeDisturbances[what]?.(node, chosen(node.machines.names(), pick) ?? '');
+      node.tick();
+    }
+    if (what === undone && !this.stories.isLostWhenDeleted?.(this.spec)) await this.undo(ticks);
+    if (what === forgotten && this.stories.mayBeginEmpty) await this.forget();
+    disturbances[what]?.(node, { what, pick, ticks });
+    await this.stories.disturbances?.[what]?.(this.story, pick);
+    if (!edit) return;
+    this.spec = edit(this.spec, pick);
+    this.images.clear();
+    this.trace.push(`  ${JSON.stringify(this.spec)}`);
+    const type = resourceTypeOf(engine.resource);
+    for (const resource of node.kube.kept(type)) {
+      resource['spec'] = structuredClone(this.spec);
+      await node.kube.patch(type, key.namespace, key.name, {});
+    }
+  }
+
+  async requestReplacement(pick: number): Promise<void> {
+    const { kube } = this.story.node;
+    const annotations = { [replaceAnnotation]: chosen(kube.kept(resourceTypes.pod), pick)?.metadata.name };
+    await kube.patch(resourceTypeOf(this.story.engine.resource), key.namespace, key.name, {
+      metadata: { annotations },
+    });
+  }
+
+  /** One pass, with the real observation and the real steps. */
+  async pass({
+    steps = Number.POSITIVE_INFINITY,
+    writes = Number.POSITIVE_INFINITY,
+    meanwhile,
+  }: {
+    /** After so many steps its worker dies, */
+    steps?: number;
+    /** or after so many writes to Kubernetes, perhaps in the middle of a step. */
+    writes?: number;
+    /** What happens between the plan and its steps. */
+    meanwhile?: () => Promise<void>;
+  } = {}): Promise<Plan> {
+    const { engine, node } = this.story;
+    const { kube } = node;
+    const { signal } = new AbortController();
+    const ownKey = { ...key, engine: engine.name };
+    const resource = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
+    const facts = JSON.parse(JSON.stringify(await engine.observe({ key: ownKey, kube, resource, signal })));
+    const given = { spec: resource?.['spec'], deleting: false, facts, nowMs: node.nowMs() };
+    const { plan } = decide(engine, given);
+    this.trace.push(`${plan.reason}: ${plan.message}`);
+    this.passes += 1;
+    if (this.passes % passesPerLook === 0) assertFactsDecide(engine, given, plan);
+    const mortal = dyingAfter(writes, kube);
+    const disruptive = plan.steps.filter((step) => step.disruptive);
+    if (disruptive.length > 1) this.fail(`${disruptive.length} disruptive steps in one plan`);
+    // Of a pod that is deleted after the plan was made, the plan could not know.
+    const ending = node.ending();
+    await meanwhile?.();
+    const { hasAllData = this.story.isRecoverable } = this.story;
+    const mustStayWhole = plan.reason === 'MemberReplaced' && !meanwhile && hasAllData?.();
+    for (const { step, subject, why, args } of plan.steps.slice(0, steps)) {
+      const action = engine.steps[step];
+      assert.ok(action, `there is no step ${step}`);
+      const others = ending.filter((name) => name !== subject);
+      const takesAway = disruptive.length > 0 && ['setImage', 'resizePod', 'deletePod'].includes(step);
+      // Who is found not to be ready does not hold up its own correction.
+      const isServing = kube
+        .kept(resourceTypes.pod)
+        .some((pod) => pod.metadata.name === subject && isReady(pod));
+      if (takesAway && isServing && others.length > 0)
+        this.fail(`${subject} is taken away while ${others.join(', ')} ends`);
+      const before = node.ending();
+      const done = action(args, { key: ownKey, kube: mortal, signal });
+      // What has happened meanwhile may fail a step, and that ends the pass.
+      const { outcome, detail = '' } = await done.catch((error: unknown) => {
+        if (error !== death && !(meanwhile && error instanceof QuorateError))
+          this.fail(`${step} ${subject ?? ''} has failed: ${messageOf(error)}`);
+        return { outcome: 'moved', detail: messageOf(error) };
+      });
+      ending.push(...node.ending().filter((name) => !before.includes(name)));
+      this.trace.push(`  ${step} ${outcome}: ${why} ${detail}`);
+      const { uid } = (args ?? {}) as { uid?: string };
+      if (step === 'setImage' && outcome === 'done') this.noteImage(`${subject} (${uid}) gets ${detail}`);
+      if (outcome === 'moved') break;
+    }
+    if (mustStayWhole && !hasAllData?.()) this.fail('a member that was needed is replaced');
+    return plan;
+  }
+
+  /** Nothing more happens from outside. Nodes stay as they are. */
+  async end(): Promise<void> {
+    const { node, isAtGoal, isRecoverable, violations } = this.story;
+    this.trace.push('* calm');
+    Object.assign(node.weather, { slowTicks: 0, unschedulableTicks: 0, missingImages: new Set() });
+    for (const process of node.running()) Object.assign(process, { frozenTicks: 0, hiddenTicks: 0 });
+    for (let count = 0, blocked = 0; count < passesToGoal; count++) {
+      node.tick();
+      const plan = await this.pass();
+      // What a pass does wakes the next one, which may look before the kubelet has.
+      if (plan.steps.some(({ disruptive }) => disruptive)) await this.pass();
+      this.assertNone(violations());
+      if (plan.steps.length === 0 && isAtGoal(this.spec, plan)) return this.assertBound();
+      blocked = plan.blocked && plan.steps.length === 0 ? blocked + 1 : 0;
+      const isLost = blocked > passesToGiveUp && isRecoverable?.() === false;
+      if (!isLost && count < passesToGoal - 1) continue;
+      if (!plan.blocked || isRecoverable?.()) this.fail('the goal is not reached');
+      if (plan.steps.length > 0) this.fail('it is blocked and does something');
+      return;
+    }
+  }
+
+  /** Whoever gives one image and then another, and then that one again, never ends. */
+  noteImage(given: string): void {
+    if (this.images.has(given)) this.fail(`${given} again, and nobody has asked for that`);
+    this.images.add(given);
+  }
+
+  assertBound(): void {
+    const secrets = this.story.node.kube.kept(resourceTypes.secret);
+    if (!secrets.some(({ metadata }) => metadata.name === bindingSecretName(key.name)))
+      this.fail('applications are not told how to connect');
+  }
+
+  assertNone(violations: string[]): void {
+    if (violations.length > 0) this.fail(violations.join('; '));
+  }
+
+  fail(what: string): never {
+    const lines = this.trace.filter((line, index) => line !== this.trace[index - 1]);
+    assert.fail([what, ...lines].join('\n'));
+  }
+}

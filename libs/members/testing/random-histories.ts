@@ -1,0 +1,112 @@
+import fc from 'fast-check';
+import { messageOf } from '../../errors/catalogue.ts';
+import type { Engine, Plan } from '../../reconciler/contract.ts';
+import type { SimulatedNode } from '../simulator/node.ts';
+import { disturbances, type Moment, nodeDisturbances } from './faults.ts';
+import { forgotten, replaced, Teller, undone } from './history-runner.ts';
+import { addNodes, survivesAsForecast } from './node-loss.ts';
+
+/**
+ * Random histories of a cluster in a simulated world: things happen, time passes, and passes run with the engine's real
+ * observation, plan and steps, some of them not to their end. Whatever the story, no rule may be broken; and when it is
+ * over, the cluster must become what its spec asks for, or say what stands in the way and touch nothing.
+ */
+export interface Story<Spec> {
+  engine: Engine;
+  node: SimulatedNode;
+  spec: Spec;
+  /** What its resource has from the beginning. */
+  annotations?: Record<string, string>;
+  /** What may never be, in the words of the database: e.g. that data was lost. Asked after each moment. */
+  violations(): string[];
+  /** Whether the cluster is as its spec asks for it, in the words of the database; or as near as this plan lets it come. */
+  isAtGoal(spec: Spec, plan: Plan): boolean;
+  /** Whether all that the database needs to serve is still there: then nothing may block it. If absent, nobody can tell. */
+  isRecoverable?(): boolean;
+  /** What no replacement of a member may make false. If absent, `isRecoverable`. */
+  hasAllData?(): boolean;
+}
+
+export interface Stories<Spec, Told extends Story<Spec> = Story<Spec>> {
+  /** How a test file runs its own stories again. */
+  file: string;
+  begin(spec: Spec): Told;
+  spec: fc.Arbitrary<Spec>;
+  /** Edits of a spec, as people make them. */
+  edits: Record<string, (spec: Spec, pick: number) => Spec>;
+  /** Whether a cluster of this spec has nothing that outlives it. */
+  isLostWhenDeleted?(spec: Spec): boolean;
+  /** What tells whether data was lost understands that it was deleted for good. */
+  mayBeginEmpty?: true;
+  /** Things also happen between a plan and its steps. */
+  hasSurprises?: true;
+  /** What else can happen, to this database alone. */
+  disturbances?: Record<string, (story: Told, pick: number) => void | Promise<void>>;
+}
+
+/** Tells stories until one breaks a rule or does not come to its end; says then how it is told again. */
+export async function tellStories<Spec, Told extends Story<Spec>>(
+  stories: Stories<Spec, Told>,
+  defaultRuns: number,
+): Promise<void> {
+  const seed = Number(process.env['SEED'] ?? 1);
+  const numRuns = Number(process.env['RUNS'] ?? defaultRuns);
+  const happenings = Object.keys({
+    [undone]: {},
+    [forgotten]: {},
+    [replaced]: {},
+    ...disturbances,
+    ...nodeDisturbances,
+    ...stories.edits,
+    ...stories.disturbances,
+  });
+  const moment: fc.Arbitrary<Moment> = fc.record({
+    what: fc.oneof(
+      { weight: 2, arbitrary: fc.constantFrom(...happenings) },
+      { weight: 4, arbitrary: fc.constant('tick') },
+      { weight: 5, arbitrary: fc.constant('pass') },
+      { weight: 1, arbitrary: fc.constant('interrupted pass') },
+      { weight: stories.hasSurprises ? 1 : 0, arbitrary: fc.constant('surprised pass') },
+    ),
+    pick: fc.nat(1000),
+    ticks: fc.integer({ min: 1, max: 8 }),
+  });
+  const story = fc.record({
+    spec: stories.spec,
+    hasLocalVolumes: fc.boolean(),
+    /** Ticks and passes before anything is disturbed. */
+    head: fc.integer({ min: 0, max: 20 }),
+    moments: fc.array(moment, { maxLength: 60, size: 'max' }),
+  });
+  const report = <Input>(result: fc.RunDetails<Input>) => {
+    if (!result.failed) return;
+    const rerun = `SEED=${seed} RUNS=${numRuns} npx node --test ${stories.file}`;
+    throw new Error(
+      `${messageOf(result.errorInstance)}\n${fc.defaultReportMessage(result)}\nRun it again: ${rerun}`,
+    );
+  };
+  await fc.assert(
+    fc.asyncProperty(story, async ({ spec, hasLocalVolumes, head, moments }) => {
+      const told = new Teller(stories, spec);
+      addNodes(told.story.node, hasLocalVolumes);
+      for (let count = 0; count < head; count++)
+        await told.tell({ what: count % 2 ? 'tick' : 'pass', pick: 0, ticks: 0 });
+      for (const each of moments) await told.tell(each);
+      told.story.node.machines.restoreAll();
+      await told.end();
+    }),
+    {
+      seed,
+      numRuns,
+      reporter: report,
+      ...(process.env['STORY'] && { path: process.env['STORY'], endOnFailure: true }),
+    },
+  );
+  const fault = fc.constantFrom('nodeDeleted', 'nodeOffForAnHour', 'nodeDrained');
+  await fc.assert(
+    fc.asyncProperty(stories.spec, fc.boolean(), fault, fc.nat(3), (spec, isLocal, what, pick) =>
+      survivesAsForecast(new Teller(stories, spec), isLocal, what, pick),
+    ),
+    { seed, numRuns: Math.ceil(numRuns / 6), reporter: report, endOnFailure: true },
+  );
+}

@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict';
+import { resourceTypes } from '../../kube/object.ts';
+import { entriesOf } from '../auth/password.ts';
+import { modeOf, onlyTls } from '../tls/modes.ts';
+import type { storyWith } from './scenario.ts';
+
+/** So long applications have at least, in milliseconds. */
+const leastMs = 100_000;
+
+/** Turns a cluster to TLS and back. No member may refuse clients that come as applications were told to until just before. */
+export async function assertInTime(story: ReturnType<typeof storyWith>): Promise<void> {
+  const isToldTls = () => 'ca.crt' in entriesOf(story.secret('example-app'));
+  for (const isTls of [true, false]) {
+    let toldAtMs = Number.POSITIVE_INFINITY;
+    const last = isTls ? onlyTls : 0;
+    story.edit({ tls: isTls ? {} : undefined });
+    await story.until(`all have turned to mode ${last}`, () => {
+      if (isToldTls() === isTls) toldAtMs = Math.min(toldAtMs, story.nowMs());
+      const modes = story.tls().map(modeOf);
+      const isLast = modes.includes(last);
+      if (isLast) assert.ok(story.nowMs() - toldAtMs >= leastMs, `${modes.join()} before applications know`);
+      return modes.length > 0 && modes.every((mode) => mode === last);
+    });
+    await story.settle();
+  }
+}
+
+/**
+ * A cluster that takes nothing but TLS loses all pods while its Secret is still new. Then it is deleted and applied again. No member may
+ * take anything else meanwhile.
+ */
+export async function assertReturnsWithTls(story: ReturnType<typeof storyWith>): Promise<void> {
+  const { length: members } = story.pods();
+  const returns = () =>
+    story.until('all is well again', ({ reason }) => {
+      const modes = story.tls().map(modeOf);
+      assert.deepEqual(
+        modes.filter((mode) => mode !== onlyTls),
+        [],
+      );
+      return modes.length === members && reason === 'Healthy';
+    });
+  for (const pod of story.pods()) story.node.kube.remove(resourceTypes.pod, pod);
+  await returns();
+  await story.undo();
+  await returns();
+}

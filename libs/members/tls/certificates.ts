@@ -1,0 +1,311 @@
+import { isDeepStrictEqual } from 'node:util';
+import { z } from 'zod';
+import type { Step } from '../../reconciler/contract.ts';
+import type { CertificateFact, PeriodFact, PodFact } from '../facts/facts.ts';
+import { roleServiceName } from '../names.ts';
+import { metadata } from '../objects/owned.ts';
+import type { Template } from '../rules.ts';
+import { duration } from '../spec/duration.ts';
+import { externalNames } from '../spec/external-access.ts';
+import type { Cause } from '../status/degraded.ts';
+import type { IssueCertificate } from '../steps/certificate.ts';
+import type { World } from '../world.ts';
+import { isIssuerChanged, issuerRef, issuerSteps, refusedIssuer, whyUnissued } from './issuer.ts';
+
+/**
+ * The certificates of a cluster. They are in Secrets, from which members have them as files. Plans know what certificates say of
+ * themselves and where they are; keys are read by who makes certificates or speaks to members.
+ */
+
+/** `spec.tls` of every kind. */
+export const tls = z
+  .object({
+    issuerRef: issuerRef
+      .optional()
+      .describe(
+        'The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of its own for this cluster.',
+      ),
+    clientGracePeriod: duration
+      .optional()
+      .describe(
+        'When TLS is enabled on a running cluster: how long clients may still connect without it after the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.',
+      ),
+  })
+  .optional()
+  .describe('Members speak TLS, to each other and to clients. Their certificates are made and renewed.');
+
+/** Where a certificate is: a Secret, and the names of its entries. */
+export const certificateFiles = z.object({
+  secret: z.string(),
+  certificate: z.string(),
+  key: z.string(),
+  authority: z.string(),
+});
+
+export type CertificateFiles = z.infer<typeof certificateFiles>;
+
+/** How a member speaks TLS, noted on its pod. */
+export const memberTls = z.object({
+  /** To other members; `isOnly`: it does not listen to those that come without. */
+  members: z.object({ files: certificateFiles, isOnly: z.boolean(), trusts: z.string() }).optional(),
+  /** To clients, which come with a certificate of their own where that `isChecked`. We come with `own`. */
+  clients: z
+    .object({ files: certificateFiles, own: certificateFiles, isChecked: z.boolean(), trusts: z.string() })
+    .optional(),
+  /** From when on the certificate is valid that it has read; `undefined` where it reads each new one while it runs. */
+  fromMs: z.number().optional(),
+});
+
+export type MemberTls = z.infer<typeof memberTls>;
+
+/** With what clients come to these members, as soon as one of them wants TLS; before the first is made, with what they `begin`. */
+export function clientFiles(
+  pods: Pick<PodFact, 'name' | 'tls'>[],
+  begin: CertificateFiles | undefined,
+): CertificateFiles | undefined {
+  if (pods.length === 0) return begin;
+  return pods.toSorted((a, b) => (a.name < b.name ? -1 : 1)).find(({ tls: has }) => has?.clients)?.tls
+    ?.clients?.own;
+}
+
+/** The same for applications, which find it in their Secret. */
+export function toldFiles(
+  pods: Pick<PodFact, 'name' | 'tls'>[],
+  begin: CertificateFiles | undefined,
+  { leavesTls, tellsTlsLast }: Pick<Template, 'leavesTls' | 'tellsTlsLast'>,
+): CertificateFiles | undefined {
+  if (leavesTls && !pods.some(({ tls: has }) => has?.members?.isOnly)) return undefined;
+  if (tellsTlsLast && !pods.every(({ tls: has }) => has?.clients)) return undefined;
+  return clientFiles(pods, begin);
+}
+
+/** On a pod, as JSON. */
+export const tlsAnnotation = 'quorate.io/tls';
+
+export function parseMemberTls(text: string | undefined): MemberTls | undefined {
+  try {
+    return memberTls.safeParse(JSON.parse(text ?? '')).data;
+  } catch {
+    // There is none, or somebody has changed it.
+    return undefined;
+  }
+}
+
+export const authoritySecretName = (cluster: string): string => `${cluster}-ca`;
+
+/** The certificate that Quorate makes, in the form of cert-manager. */
+export const ownCertificate = (cluster: string): CertificateFiles => ({
+  ...{ secret: `${cluster}-tls`, certificate: 'tls.crt', key: 'tls.key', authority: 'ca.crt' },
+});
+
+/**
+ * Names of all members and services. By that of the headless service, which leads to all members, a member finds that a caller
+ * is one; not every Kubernetes tells whose an address is.
+ */
+function namesFor({ cluster, template }: World, domain: string): string[] {
+  const { name, namespace } = cluster;
+  const services = ['client', ...(template.roles ?? [])].map((role) => roleServiceName(name, role));
+  const short = [name, `*.${name}`, ...services];
+  const ends = ['', `.${namespace}`, `.${namespace}.svc`, `.${namespace}.svc.${domain}`];
+  const inside = short.flatMap((each) => ends.map((end) => `${each}${end}`));
+  return [...inside, 'localhost', '127.0.0.1', ...externalNames(template)];
+}
+
+const dayMs = 24 * 3_600_000;
+
+/** So long before its end a certificate is told of that nobody has renewed. Some issuers give them for a day. */
+const noticeMsOf = ({ fromMs, untilMs }: PeriodFact): number => Math.min(14 * dayMs, (untilMs - fromMs) / 6);
+
+/** When less than a third of its time is left, as cert-manager does. */
+const isDue = ({ fromMs, untilMs }: PeriodFact, nowMs: number): boolean =>
+  untilMs - nowMs < (untilMs - fromMs) / 3;
+
+const factsOf = ({ facts }: World) => (facts.certificates?.ok ? facts.certificates.value : undefined);
+
+/** What the certificate says of itself; `null` where there is none, or only that of another issuer than it is to have. */
+export function certificateIn(
+  world: World,
+  { secret }: Pick<CertificateFiles, 'secret'>,
+): CertificateFact | null {
+  const isOwn = secret === ownCertificate(world.cluster.name).secret;
+  if (isOwn && (isIssuerChanged(world) || factsOf(world)?.isForeign) && !isInUse(world)) return null;
+  return factsOf(world)?.found[secret] ?? null;
+}
+
+/** Whether members have the certificate of the cluster, or may return with it: then another issuer would part them. */
+function isInUse(world: World): boolean {
+  const { pods, notes, cluster } = world;
+  // One that nobody has looked for is not gone.
+  const isLeft = factsOf(world)?.found[ownCertificate(cluster.name).secret] !== null;
+  return hasOwnCertificate(world) || (pods.length === 0 && notes?.formed === true && isLeft);
+}
+
+/** The step by which the certificate of the cluster is made or renewed, if that is due. */
+export function certificateSteps(world: World): Step[] {
+  const { template, cluster, rules, nowMs } = world;
+  const known = factsOf(world);
+  if (!known) return [];
+  const { secret } = ownCertificate(cluster.name);
+  const names = namesFor(world, template.issuesFor?.domain ?? 'cluster.local');
+  const asking = issuerSteps(world, known, { name: secret, names, isUsed: isInUse(world) });
+  // The note of its issuer may be lost. As long as the Certificate is there, cert-manager issues it.
+  const isIssued = typeof known.issuance === 'object' && known.issuance.ownerUid === cluster.uid;
+  if (asking || isIssued || !template.issuesFor) return asking ?? [];
+  const certificate = known.isForeign ? certificateIn(world, { secret }) : known.found[secret];
+  // Members trust the one that is lost, and would not trust another. When all of them begin anew, they do; and a pod that is made again
+  // waits for its certificate while others still end.
+  const running = world.pods.filter(({ hasRun, deleting }) => hasRun && !deleting);
+  const isUsed = hasOwnCertificate({ ...world, pods: running });
+  if (!known.hasAuthority && isUsed) return [];
+  const renewsAuthority = certificate ? isDue(certificate.authority, nowMs) : false;
+  const why = !certificate
+    ? 'members speak TLS with it'
+    : !known.hasAuthority
+      ? 'its authority is gone, and nobody trusts it yet'
+      : renewsAuthority || isDue(certificate.own, nowMs)
+        ? `it ends on ${dateOf(certificate.own.untilMs)}, and is renewed`
+        : names.some((name) => !certificate.names.includes(name))
+          ? 'it is to be good for other names'
+          : undefined;
+  if (why === undefined) return [];
+  const args: IssueCertificate = {
+    authority: metadata(rules, cluster, authoritySecretName(cluster.name)),
+    certificate: metadata(rules, cluster, secret),
+    ...{ names, nowMs, mayBegin: !isUsed, renewsAuthority },
+  };
+  const step = { step: 'issueCertificate', subject: secret, why: `certificate ${secret}: ${why}`, args };
+  // Where none can be made, nothing else may wait for it.
+  return [{ ...step, independent: true }];
+}
+
+/** All files that members of these pods speak TLS with. */
+export const filesUsed = (pods: Pick<PodFact, 'tls'>[]): CertificateFiles[] =>
+  pods.flatMap(({ tls: has }) =>
+    [has?.members?.files, has?.clients?.files, has?.clients?.own].flatMap((files) => files ?? []),
+  );
+
+/** Whether members have the certificate that Quorate makes, whatever the spec says by now. */
+export const hasOwnCertificate = ({ pods, cluster }: Pick<World, 'pods' | 'cluster'>): boolean =>
+  filesUsed(pods).some((files) => isDeepStrictEqual(files, ownCertificate(cluster.name)));
+
+/** How members are to speak TLS next, in one of the modes that their database has of it. */
+export interface TlsTurn {
+  /** 0 is without TLS. */
+  mode: number;
+  files: CertificateFiles;
+  /** Names the certificate that they read when they start, so that they restart for another. One that is lost makes nobody restart. */
+  trusts: string;
+  /** From when on that is valid. It stays out of the settings: members would restart because their pods do not say it yet. */
+  fromMs: number | undefined;
+  issuesFor: Template['issuesFor'];
+}
+
+const trustsOf = ({ trusts, own }: CertificateFact): string => `${trusts} ${own.fromMs}`;
+
+/** Until when the member of this pod has a valid certificate, where it has not read the newest. All last equally long. */
+export function outdatedUntilMs(world: World, pod: PodFact): number | undefined {
+  const certificate = certificateIn(world, ownCertificate(world.cluster.name));
+  const fromMs = pod.tls?.fromMs;
+  if (!certificate || fromMs === undefined || !pod.hasRun || pod.deleting) return undefined;
+  const { own } = certificate;
+  return fromMs < own.fromMs ? fromMs + own.untilMs - own.fromMs : undefined;
+}
+
+/**
+ * For members that understand each other if their modes are neighbours: all of them are brought from one to the next, up to the `last`,
+ * where TLS is all that they speak, or back. `present`: the modes of those that there are.
+ */
+export function turnTls(world: World, isAsked: boolean, last: number, present: number[]): TlsTurn {
+  const { cluster, pods } = world;
+  const files = ownCertificate(cluster.name);
+  const certificate = certificateIn(world, files);
+  const isThere = certificate !== null || pods.length === 0 || present.some((mode) => mode > 0);
+  const goal = isAsked && isThere ? last : 0;
+  const [least, most] = [Math.min(goal, ...present), Math.max(goal, ...present)];
+  const mode = least < goal ? least + 1 : most > goal ? most - 1 : goal;
+  const before = pods.find(({ tls: has }) => has)?.tls;
+  return {
+    ...{ mode, files },
+    trusts: certificate ? trustsOf(certificate) : ((before?.members ?? before?.clients)?.trusts ?? ''),
+    fromMs: certificate ? certificate.own.fromMs : before?.fromMs,
+    issuesFor: isAsked || mode > 0 || hasOwnCertificate(world) ? { domain: 'cluster.local' } : undefined,
+  };
+}
+
+const dateOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+
+/** What brings another certificate where members trust an authority that is gone. `isValid`: they still speak with the one they have. */
+function wayOut({ cluster, pods }: World, isValid: boolean): string {
+  const again = `create secret ${authoritySecretName(cluster.name)} again as it was`;
+  if (isValid) return `${again}; or take spec.tls away, wait, and set it again`;
+  // Without a volume, its pod is all that has the data of a member.
+  if (pods.some(({ claimName }) => claimName === null)) return again;
+  return `${again}; or delete all pods of the cluster: they return with their data, and trust another`;
+}
+
+/** Members that should have restarted long ago to read a new certificate, and have one that ends soon. */
+function outdatedCauses(world: World): Cause[] {
+  const { pods, nowMs, template } = world;
+  return pods.flatMap((pod): Cause[] => {
+    const untilMs = outdatedUntilMs(world, pod);
+    const newest = certificateIn(world, ownCertificate(world.cluster.name));
+    const noticeMs = newest ? noticeMsOf(newest.own) : 0;
+    if (untilMs === undefined || untilMs - nowMs >= noticeMs) return [];
+    const ends = `${untilMs > nowMs ? 'ends' : 'has ended'} on ${dateOf(untilMs)}`;
+    const problem = `its member still has a certificate that ${ends}, and reads the new one when it restarts`;
+    // While Quorate touches nothing, a pod that is deleted does not return.
+    const action = template.paused
+      ? 'set spec.paused to false, so that it can restart'
+      : 'mend what keeps other members from being ready, since it restarts when they are; or, where they can spare it, delete its pod';
+    return [
+      { reason: 'CertificateExpiring', object: pod.name, problem, action, sinceMs: untilMs - noticeMs },
+    ];
+  });
+}
+
+/** Why an issuer of cert-manager has made no certificate; `undefined` where there is one, or Quorate makes it. */
+export function unissuedCause(world: World): Cause | undefined {
+  const files = ownCertificate(world.cluster.name);
+  const known = factsOf(world);
+  if (!known || !(files.secret in known.found) || certificateIn(world, files)) return undefined;
+  const why = whyUnissued(world, known, isInUse(world));
+  return why && { reason: 'CertificateMissing', object: files.secret, ...why };
+}
+
+/** Certificates that end soon although they should have been renewed long ago, and those that are gone. */
+export function certificateCauses(world: World): Cause[] {
+  const { template, cluster, resource, nowMs } = world;
+  const known = factsOf(world);
+  const isOwn = (secret: string) => template.issuesFor && secret === ownCertificate(cluster.name).secret;
+  const isHeld = template.paused && 'set spec.paused to false, so that Quorate can renew it';
+  const renewal = (isValid: boolean) => {
+    if (resource.issuer)
+      return `see why cert-manager does not renew it: kubectl describe certificate ${ownCertificate(cluster.name).secret}`;
+    if (!known?.hasAuthority) return wayOut(world, isValid);
+    return (
+      isHeld || `see why Quorate cannot renew it: quorate events ${cluster.name} -n ${cluster.namespace}`
+    );
+  };
+  const unissued = unissuedCause(world);
+  const refused = refusedIssuer(world, isInUse(world));
+  const ofSecrets = Object.entries(known?.found ?? {}).flatMap(([secret, certificate]): Cause[] => {
+    if (unissued?.object === secret) return [unissued];
+    const missing = { reason: 'CertificateMissing', object: secret, sinceMs: 0 };
+    if (!certificate) {
+      // This pass makes it, and nobody has missed it.
+      if (isOwn(secret) && !hasOwnCertificate(world)) return [];
+      const { certificates = 'the spec' } = template.paths;
+      const given = `create it, as the page of the database says, or correct ${certificates}`;
+      const action = isOwn(secret) ? renewal(false) : given;
+      return [{ ...missing, problem: 'there is no such Secret with a certificate', action }];
+    }
+    const untilMs = Math.min(certificate.own.untilMs, certificate.authority.untilMs);
+    const noticeMs = noticeMsOf(certificate.own);
+    if (untilMs - nowMs >= noticeMs) return [];
+    const problem = `its certificate ${untilMs > nowMs ? 'ends' : 'has ended'} on ${dateOf(untilMs)}, and was not renewed`;
+    const action = isOwn(secret) ? renewal(untilMs > nowMs) : 'put a newer one into the Secret';
+    return [{ reason: 'CertificateExpiring', object: secret, problem, action, sinceMs: untilMs - noticeMs }];
+  });
+  const { secret: object } = ownCertificate(cluster.name);
+  return [...ofSecrets, ...(refused ? [{ object, ...refused }] : []), ...outdatedCauses(world)];
+}

@@ -1,0 +1,144 @@
+import { isDeepStrictEqual } from 'node:util';
+import { z } from 'zod';
+import { apiVersionOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import type { Step } from '../../reconciler/contract.ts';
+import type { CertificatesFact, IssuanceFact } from '../facts/facts.ts';
+import { metadata } from '../objects/owned.ts';
+import type { Cause } from '../status/degraded.ts';
+import type { ChangeIssuer } from '../steps/certificate.ts';
+import type { ApplyObject } from '../steps/objects.ts';
+import type { World } from '../world.ts';
+
+/**
+ * Certificates that an issuer of cert-manager makes. Quorate asks for one with a Certificate, and cert-manager keeps it in the Secret
+ * where that of Quorate's own authority would be. Members trust one issuer alone, so nobody else takes over while they speak TLS.
+ */
+
+export const issuerRef = z.object({
+  name: z.string().min(1).describe('Its name.'),
+  kind: z.string().default('Issuer').describe('Issuer, ClusterIssuer, or a kind of another group.'),
+  group: z.string().default('cert-manager.io').describe('The API group of that kind.'),
+});
+
+export type IssuerRef = z.infer<typeof issuerRef>;
+
+/** On a cluster's resource, as JSON: who issues its certificate, where that is not Quorate. */
+export const issuerAnnotation = 'quorate.io/issuer';
+
+export function parseIssuer(text: string | undefined): IssuerRef | undefined {
+  try {
+    return issuerRef.safeParse(JSON.parse(text ?? '')).data;
+  } catch {
+    // There is none, or somebody has changed it.
+    return undefined;
+  }
+}
+
+const titleOf = ({ kind, name }: IssuerRef): string => `${kind} ${name}`;
+
+const askedOf = ({ spec }: World): IssuerRef | undefined => spec.tls?.issuerRef;
+
+/** The spec names another issuer than the certificate has, or none. */
+export const isIssuerChanged = (world: World): boolean =>
+  !isDeepStrictEqual(askedOf(world), world.resource.issuer);
+
+/** Who is to issue it: as long as members have it, whoever does. `undefined`: Quorate itself. */
+const issuerOf = (world: World, isUsed: boolean): IssuerRef | undefined =>
+  isUsed ? world.resource.issuer : askedOf(world);
+
+const isAddress = (name: string): boolean => /^[\d.]+$/.test(name);
+
+function certificateBy(issuer: IssuerRef, world: World, name: string, names: string[]): KubeObject {
+  return {
+    apiVersion: apiVersionOf(resourceTypes.certificate),
+    kind: resourceTypes.certificate.kind,
+    metadata: metadata(world.rules, world.cluster, name),
+    spec: {
+      ...{ secretName: name, issuerRef: issuer, commonName: name, usages: ['server auth', 'client auth'] },
+      ...{ dnsNames: names.filter((each) => !isAddress(each)), ipAddresses: names.filter(isAddress) },
+      // Servers on Java read keys in no other form.
+      privateKey: { encoding: 'PKCS8', rotationPolicy: 'Always' },
+    },
+  };
+}
+
+/** Whether the Certificate asks for all that this one does. The API server may have added more. */
+const asksFor = ({ shape }: Exclude<IssuanceFact, string>, { spec }: KubeObject): boolean =>
+  Object.entries(spec as object).every(([field, value]) =>
+    isDeepStrictEqual((shape as Record<string, unknown>)[field], value),
+  );
+
+/** The steps by which cert-manager comes to issue the certificate of this name, or ceases to; `undefined` where it has no part in it. */
+export function issuerSteps(
+  world: World,
+  { issuance = 'absent' }: CertificatesFact,
+  { name, names, isUsed }: { name: string; names: string[]; isUsed: boolean },
+): Step[] | undefined {
+  const { rules, cluster, resource } = world;
+  const issuer = issuerOf(world, isUsed);
+  const own = typeof issuance === 'object' && issuance.ownerUid === cluster.uid ? issuance : undefined;
+  if ((issuer && issuance === 'unserved') || issuance === 'unread') return [];
+  if (!isDeepStrictEqual(issuer, resource.issuer)) {
+    const args: ChangeIssuer = {
+      ...{ certificate: metadata(rules, cluster, name), resource: { uid: resource.uid } },
+      ...{ before: own ? { name, uid: own.uid } : null, issuer: issuer ?? null },
+    };
+    const now = issuer ? `${titleOf(issuer)} is to issue it` : 'cert-manager is not to issue it any more';
+    const why = `certificate ${name}: ${now}`;
+    return [{ step: 'changeIssuer', subject: name, why, args, independent: true }];
+  }
+  if (!issuer) return undefined;
+  const object = certificateBy(issuer, world, name, names);
+  if (own && (own.deleting || asksFor(own, object))) return [];
+  const args: ApplyObject = { type: 'certificate', object };
+  const why = `certificate ${name}: cert-manager is asked for it, from ${titleOf(issuer)}`;
+  return [{ step: 'applyCertificate', subject: name, why, args, independent: true }];
+}
+
+/** Why there is no certificate of the issuer that is to make it; `undefined` where Quorate makes it itself. */
+export function whyUnissued(
+  world: World,
+  { issuance = 'absent', lacksAuthority }: CertificatesFact,
+  isUsed: boolean,
+): Omit<Cause, 'object' | 'reason'> | undefined {
+  const issuer = issuerOf(world, isUsed);
+  if (!issuer) return undefined;
+  const title = titleOf(issuer);
+  if (issuance === 'unserved') {
+    const problem = `${title} is to issue it, and this Kubernetes has no cert-manager`;
+    return { problem, action: 'install cert-manager, or take spec.tls.issuerRef away', sinceMs: 0 };
+  }
+  if (issuance === 'unread') {
+    const problem = `${title} is to issue it, and the API server does not say whether it has`;
+    const action =
+      'let Quorate read certificates and certificaterequests of cert-manager.io, as its chart does';
+    return { problem, action, sinceMs: 0 };
+  }
+  if (lacksAuthority) {
+    const problem = `${title} has issued it without ca.crt, so members would not know whom to trust`;
+    const action =
+      'name an issuer with an authority of your own in spec.tls.issuerRef, e.g. one of the type CA; public ones do not know names inside a cluster';
+    return { problem, action, sinceMs: 0 };
+  }
+  const { words = 'it was only just asked', sinceMs = world.nowMs } = issuance === 'absent' ? {} : issuance;
+  return {
+    problem: `${title} has not issued it; cert-manager says: ${words}`,
+    action: `make that issuer ready, or correct spec.tls.issuerRef; kubectl describe ${issuer.kind.toLowerCase()} ${issuer.name} says more`,
+    sinceMs,
+  };
+}
+
+/** The spec names another issuer while members speak TLS. */
+export function refusedIssuer(world: World, isUsed: boolean): Omit<Cause, 'object'> | undefined {
+  if (!isUsed || !world.spec.tls || !isIssuerChanged(world)) return undefined;
+  const [asked, present] = [askedOf(world), world.resource.issuer].map((issuer) =>
+    issuer ? titleOf(issuer) : "Quorate's own authority",
+  );
+  return {
+    reason: 'IssuerKept',
+    problem: `it stays with ${present}, because members that trust that one would not speak with those that trust ${asked}`,
+    action:
+      'take spec.tls away, wait until no member speaks TLS, and set it again: clients are served all the time',
+    sinceMs: 0,
+  };
+}

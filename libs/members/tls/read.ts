@@ -1,0 +1,128 @@
+import { X509Certificate } from 'node:crypto';
+import { isError } from '../../errors/catalogue.ts';
+import { type KubeCondition, type KubeObject, resourceTypes } from '../../kube/object.ts';
+import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
+import { digest } from '../../reconciler/digest.ts';
+import { entriesOf } from '../auth/password.ts';
+import type { CertificateFact, CertificatesFact, IssuanceFact, PeriodFact } from '../facts/facts.ts';
+import { shapedFact, timeOf } from '../facts/objects.ts';
+import { answer } from '../facts/observe.ts';
+import { isMadeFor, isOfEarlier } from '../objects/owned.ts';
+import type { Rules } from '../rules.ts';
+import { authoritySecretName, type CertificateFiles, ownCertificate } from './certificates.ts';
+import { issuerAnnotation } from './issuer.ts';
+
+export interface ReadSecret {
+  /** The entries of a Secret; `undefined` where there is none, or it is about to go with an earlier cluster of this name. */
+  (name: string): Promise<Record<string, string> | undefined>;
+  /** Nothing shows that Quorate has made it for this cluster. */
+  isForeign(name: string): Promise<boolean>;
+}
+
+/** Reads each Secret once. */
+export function secretReader(rules: Rules, { key, kube, resource, signal }: ObserveContext): ReadSecret {
+  const owner = { kind: rules.resource.kind, name: key.name, uid: resource?.metadata.uid ?? '' };
+  const read = new Map<string, Promise<KubeObject | undefined>>();
+  async function get(name: string): Promise<KubeObject | undefined> {
+    const known = read.get(name) ?? kube.get(resourceTypes.secret, key.namespace, name, signal);
+    read.set(name, known);
+    const secret = await known;
+    return secret && secret.metadata.deletionTimestamp === undefined && !isOfEarlier(secret, owner)
+      ? secret
+      : undefined;
+  }
+  return Object.assign((name: string) => get(name).then((secret) => secret && entriesOf(secret)), {
+    isForeign: (name: string) =>
+      get(name).then((secret) => secret !== undefined && !isMadeFor(secret, key, owner.uid)),
+  });
+}
+
+/** What these certificates say of themselves, and cert-manager of that of the cluster; `undefined` where neither matters. */
+export async function readCertificates(
+  rules: Rules,
+  asked: CertificateFiles[],
+  context: ObserveContext,
+  read: ReadSecret,
+): Promise<Answer<CertificatesFact> | undefined> {
+  const { key, resource } = context;
+  const { tls } = (resource?.['spec'] ?? {}) as { tls?: { issuerRef?: object } };
+  const hasIssuer =
+    tls?.issuerRef !== undefined || resource?.metadata.annotations?.[issuerAnnotation] !== undefined;
+  if (asked.length === 0 && !hasIssuer) return undefined;
+  return answer(async () => {
+    const own = ownCertificate(key.name);
+    const issued = hasIssuer ? await read(own.secret) : undefined;
+    const found = asked.map(async (files) => {
+      const entries = await read(files.secret);
+      return [files.secret, entries ? certificateFact(files, entries) : null] as const;
+    });
+    const isOwn = asked.some(({ secret }) => secret === own.secret);
+    const authority = isOwn ? await read(authoritySecretName(key.name)) : undefined;
+    const isForeign = isOwn && !hasIssuer && (await read.isForeign(own.secret));
+    return {
+      ...(isForeign && { isForeign }),
+      found: Object.fromEntries(await Promise.all(found)),
+      hasAuthority: authority?.['tls.key'] !== undefined,
+      ...(hasIssuer && { issuance: await readIssuance(rules, own.secret, context).catch(unread) }),
+      ...(issued?.[own.certificate] && !issued[own.authority] && { lacksAuthority: true as const }),
+    };
+  });
+}
+
+/** It only explains why there is no certificate. What members need does not wait for it. */
+const unread = (): IssuanceFact => 'unread';
+
+/** The Certificate of this name, and what has become of the latest request for it: only that says what is wrong with an issuer. */
+async function readIssuance(
+  rules: Rules,
+  name: string,
+  { kube, key: { namespace }, signal }: ObserveContext,
+): Promise<IssuanceFact> {
+  const { certificate: type, certificateRequest } = resourceTypes;
+  const certificate = await kube.get(type, namespace, name, signal).catch((error: unknown) => {
+    // Of an object that is not there, the API server says so itself.
+    if (isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404) return 'unserved' as const;
+    throw error;
+  });
+  if (certificate === 'unserved') return certificate;
+  if (!certificate) return 'absent';
+  const fact = shapedFact((object) => (object['spec'] ?? {}) as object)(rules, certificate);
+  const ready = readyOf(certificate);
+  const { revision = 0 } = (certificate['status'] ?? {}) as { revision?: number };
+  const request =
+    ready?.status === 'True'
+      ? undefined
+      : await kube.get(certificateRequest, namespace, `${name}-${revision + 1}`, signal);
+  const words = (request && readyOf(request)?.message) ?? ready?.message ?? 'nothing yet';
+  return { ...fact, words, sinceMs: timeOf(certificate.metadata.creationTimestamp) };
+}
+
+const readyOf = (object: KubeObject): KubeCondition | undefined =>
+  ((object['status'] ?? {}) as { conditions?: KubeCondition[] }).conditions?.find(
+    ({ type }) => type === 'Ready',
+  );
+
+/** `null` where an entry is missing, or is none that servers can read either. */
+function certificateFact(files: CertificateFiles, entries: Record<string, string>): CertificateFact | null {
+  const [certificate = '', authority = ''] = [entries[files.certificate], entries[files.authority]];
+  if (!entries[files.key]) return null;
+  try {
+    const own = new X509Certificate(certificate);
+    return {
+      own: periodOf(own),
+      authority: periodOf(new X509Certificate(authority)),
+      trusts: digest(authority),
+      names: (own.subjectAltName ?? '')
+        .split(', ')
+        .flatMap((name) => /^(?:DNS|IP Address):(.*)$/.exec(name)?.[1] ?? []),
+      ...(own.subject !== `CN=${files.secret}` && { subject: own.subject?.replaceAll('\n', ', ') ?? '' }),
+    };
+  } catch {
+    return null;
+  }
+}
+
+const periodOf = ({ validFrom, validTo }: X509Certificate): PeriodFact => ({
+  fromMs: Date.parse(validFrom),
+  untilMs: Date.parse(validTo),
+});

@@ -1,0 +1,138 @@
+import { isDeepStrictEqual } from 'node:util';
+import { blockedText, type StandingBlock } from './blocked.ts';
+import { approvalRequired, failing, type Standing, standingOf } from './blocked-status.ts';
+import type { Condition } from './contract.ts';
+import type { Decision } from './decision.ts';
+
+/** So long an error stands in a status before other words for it are told, in milliseconds. */
+const tellAgainMs = 10 * 60_000;
+
+/** A condition as it stands in the resource. */
+export interface WrittenCondition extends Condition {
+  lastTransitionTime: string;
+  lastUpdateTime: string;
+  observedGeneration?: number;
+}
+
+export interface WrittenStatus {
+  conditions?: WrittenCondition[];
+  blocked?: StandingBlock;
+  [field: string]: unknown;
+}
+
+/**
+ * How much a decision has to say of its resource's status. Where it is everything, nothing is left of what the
+ * decisions before it said.
+ */
+export function shareOf(decision: Decision): 'everything' | 'a part' | 'nothing' {
+  // After a lost task, its successor may have decided already, and has seen more.
+  if (decision.resource === undefined || decision.error?.code === 'TASK_LOST') return 'nothing';
+  const isPlanned = decision.plan?.status !== undefined;
+  const isStanding = standingOf(decision) !== undefined;
+  if (isPlanned && isStanding) return 'everything';
+  return isPlanned || isStanding ? 'a part' : 'nothing';
+}
+
+/**
+ * The status that decisions about one resource, in their order, ask for, given the present one: `undefined` when
+ * nothing would change. Conditions are merged by type, as Kubernetes' API conventions ask: `lastTransitionTime` moves
+ * only with the status of a condition, `lastUpdateTime` with anything of it. Pure.
+ */
+export function nextStatus(
+  current: WrittenStatus,
+  decisions: readonly Decision[],
+  nowIso: string,
+): WrittenStatus | undefined {
+  const saying = decisions.filter((decision) => shareOf(decision) !== 'nothing');
+  const last = saying.at(-1);
+  if (last === undefined) return undefined;
+  const planned = saying.findLast(({ plan }) => plan?.status !== undefined);
+  const judged = saying.findLast((decision) => standingOf(decision) !== undefined);
+  const standing = judged && standingOf(judged);
+  const wanted = planned?.plan?.status;
+  const { blocked: before, ...rest } = current;
+  const { condition, blocked } = standing
+    ? blockedNow(standing, current, nowIso)
+    : { condition: undefined, blocked: before };
+  const asked = [
+    ...(wanted?.conditions ?? []).map((each) => ({ condition: withHeldEdit(each, planned), by: planned })),
+    ...(condition ? [{ condition, by: judged }] : []),
+  ];
+  const conditions = [...(current.conditions ?? [])];
+  for (const { condition: each, by } of asked) {
+    const index = conditions.findIndex((present) => present.type === each.type);
+    const next = written(each, conditions[index], by?.resource?.generation, nowIso);
+    if (index < 0) conditions.push(next);
+    else conditions[index] = next;
+  }
+  const observedGeneration = last.resource?.generation;
+  const next = { ...(wanted ?? rest), observedGeneration, conditions, ...(blocked && { blocked }) };
+  return isDeepStrictEqual(next, current) ? undefined : next;
+}
+
+/** The plan is for the accepted spec, and the condition is read as being about the edited one. */
+function withHeldEdit(condition: Condition, planned: Decision | undefined): Condition {
+  const { blocked: held, reason = approvalRequired } = planned?.approval ?? {};
+  if (condition.type !== 'SpecApplied' || held === undefined) return condition;
+  return { type: condition.type, status: 'False', reason, message: held.evidence };
+}
+
+function written(
+  condition: Condition,
+  present: WrittenCondition | undefined,
+  generation: number | undefined,
+  nowIso: string,
+): WrittenCondition {
+  const { type, status, reason, message } = condition;
+  const isSame = present?.status === status && present.reason === reason && present.message === message;
+  return {
+    type,
+    status,
+    reason,
+    message,
+    lastTransitionTime: present?.status === status ? present.lastTransitionTime : nowIso,
+    lastUpdateTime: isSame ? present.lastUpdateTime : nowIso,
+    ...(generation !== undefined && { observedGeneration: generation }),
+  };
+}
+
+/** The condition Blocked, and the field with its parts. */
+function blockedNow(
+  standing: Standing,
+  current: WrittenStatus,
+  nowIso: string,
+): { condition: Condition; blocked: StandingBlock | undefined } {
+  const type = 'Blocked';
+  if (standing === 'free') {
+    const message = 'nothing stands in the way';
+    return { condition: { type, status: 'False', reason: 'NotBlocked', message }, blocked: undefined };
+  }
+  const { reason } = standing;
+  const told = isJustTold(current, reason, nowIso) ? current.blocked : undefined;
+  const blocked = { ...(told ?? standing.blocked), since: blockedSince(current, reason) ?? nowIso };
+  return { condition: { type, status: 'True', reason, message: blockedText(blocked) }, blocked };
+}
+
+/**
+ * Errors may have other words each time. To tell them at once would change the status in each pass, and that wakes the next one, which
+ * was to wait.
+ */
+function isJustTold({ conditions }: WrittenStatus, reason: string, nowIso: string): boolean {
+  const present = conditions?.find(({ type }) => type === 'Blocked');
+  if (reason !== failing || present?.status !== 'True' || present.reason !== reason) return false;
+  return Date.parse(nowIso) - Date.parse(present.lastUpdateTime) < tellAgainMs;
+}
+
+/** Since when it is blocked for this reason, if it is; another one may have blocked it before. */
+function blockedSince({ conditions, blocked }: WrittenStatus, reason: string): string | undefined {
+  const present = conditions?.find(({ type }) => type === 'Blocked');
+  if (present?.status !== 'True' || present.reason !== reason) return undefined;
+  // An API server that still has an older CRD drops the field; a time that changes would be written without end.
+  return blocked?.since ?? present.lastTransitionTime;
+}
+
+/** The merge patch that turns the present status into the next: what is left out of it goes. Pure. */
+export function statusPatch(current: WrittenStatus, next: WrittenStatus): Record<string, unknown> {
+  const gone = Object.keys(current).filter((field) => !(field in next));
+  return { ...Object.fromEntries(gone.map((field) => [field, null])), ...next };
+}

@@ -1,0 +1,198 @@
+import { currentObject, withCurrentObjects } from '../compat/objects.ts';
+import { QuorateError } from '../errors/catalogue.ts';
+import { resourceTypeOf } from '../kube/definition.ts';
+import { type ClusterKey, formatKey } from '../kube/key.ts';
+import type { Kube } from '../kube/kube.ts';
+import type { KubeObject, ResourceType } from '../kube/object.ts';
+import {
+  accepting,
+  invalidEdit,
+  isAccepted,
+  isDatabase,
+  refusedEdit,
+  withAcceptedSpec,
+} from './accepted-spec.ts';
+import { act, checkHeld, describeFailure } from './act.ts';
+import { inForce, type Ruling, requiresApproval, rule } from './approval.ts';
+import { type Elsewhere, elsewhere, mainChannel } from './channel.ts';
+import type { Engine, Plan, StepAction } from './contract.ts';
+import { decide } from './decide.ts';
+import { type Approval, type Decision, decisionFormat } from './decision.ts';
+import { nextStatus, type WrittenStatus } from './next-status.ts';
+import { patchAsRead } from './patch.ts';
+import { leftAlone, notOurs, type Scope } from './scope.ts';
+import { redact } from './secrets.ts';
+import { whyUnfit } from './spec-limits.ts';
+
+export interface PassOptions {
+  engine: Engine;
+  kube: Kube;
+  key: ClusterKey;
+  scope: Scope;
+  /** Ids of the events that woke it. */
+  wokenBy: string[];
+  /** How many passes before it have failed in a row. */
+  failures?: number;
+  /** Names this pass in records and logs, unique. */
+  id: string;
+  traceId: string;
+  /** The span of this pass, where the trace is kept. */
+  spanId?: string;
+  worker: string;
+  /** Keys the tokens that stand for secrets in the record, see `redact`. */
+  digestKey: string;
+  now: () => number;
+  /** Aborted when this worker no longer holds the task. */
+  signal: AbortSignal;
+}
+
+/**
+ * One pass: observe → plan → act, and its decision record, whatever happened. It never throws: what ended it
+ * early is the record's `error`, TASK_LOST where the signal was aborted. It works with secrets as they are; the record
+ * is a redacted copy. A plan passes a secret on or compares it, and never looks into it: so the copy leads to the same.
+ */
+export const runPass = (options: PassOptions): Promise<Decision> => attemptPass(options, mostAcceptances);
+
+/** A mutating webhook may drop the annotation each time. The reconcile goes on without it then. */
+const mostAcceptances = 3;
+
+async function attemptPass(options: PassOptions, acceptancesLeft: number): Promise<Decision> {
+  const { engine, key, now, signal } = options;
+  const kube = withCurrentObjects(options.kube);
+  /** What JSON keeps of it, without its secrets. */
+  const recorded = <Value>(value: Value): Value => redact(plainJson(value), options.digestKey);
+  const type = resourceTypeOf(engine.resource);
+  const startedMs = now();
+  const decision: Decision = {
+    format: decisionFormat,
+    id: options.id,
+    kube: kube.id,
+    key: formatKey(key),
+    engine: { name: engine.name, version: engine.version },
+    worker: options.worker,
+    wokenBy: options.wokenBy,
+    ...(options.failures && { failures: options.failures }),
+    traceId: options.traceId,
+    ...(options.spanId !== undefined && { spanId: options.spanId }),
+    time: new Date(startedMs).toISOString(),
+    spec: null,
+    facts: null,
+    nowMs: startedMs,
+    steps: [],
+    durationMs: { observe: 0, plan: 0, act: 0 },
+  };
+  try {
+    const read = await options.kube.get(type, key.namespace, key.name, signal);
+    if (read) decision.resource = identify(read);
+    const { channel = mainChannel } = options.scope;
+    // A resource that is gone says nothing. What it left behind goes, whoever of the main channel comes first, as Kubernetes would have it.
+    if (!read && channel !== mainChannel) return decision;
+    const why = read && leftAlone(options.scope, engine.resource, read);
+    const other: Elsewhere | undefined =
+      why === undefined ? read && elsewhere(channel, read.metadata) : { why };
+    if (read && other) {
+      const { handOver } = other;
+      decision.resource = { ...identify(read), leftAlone: other.why, ...(handOver && { handOver }) };
+      const plan = notOurs(other.why, handOver);
+      decision.plan = plainJson(plan);
+      const handing = { ...engine, steps: { handOver: annotate(type, read) } };
+      const acted = await act(handing, plan.steps, { key, kube, signal }, now, []);
+      return { ...decision, steps: acted.records, ...(acted.error && { error: acted.error }) };
+    }
+    const stored = read && currentObject(read);
+    const planFor = async (resource: KubeObject | undefined) => {
+      const facts = plainJson(await engine.observe({ key, kube, resource, signal }));
+      decision.facts = recorded(facts);
+      decision.nowMs = now();
+      decision.durationMs.observe = decision.nowMs - startedMs;
+      checkHeld(signal);
+
+      const given = resource && (resource['spec'] ?? {});
+      decision.spec = recorded(given ?? null);
+      const deleting = resource?.metadata.deletionTimestamp !== undefined;
+      const { spec, plan } = decide(engine, { spec: given, deleting, facts, nowMs: decision.nowMs });
+      decision.spec = recorded(spec ?? null);
+      decision.plan = recorded(plan);
+      return { resource, given, facts, plan };
+    };
+    const { edited, refusal, resource, given, facts, plan } = await planInForce(engine, stored, planFor);
+    const isNew = edited && isDatabase(engine) && !requiresApproval(edited) && !isAccepted(edited);
+    if (isNew && plan.status && acceptancesLeft > 0) {
+      // Before anything is done for it, so that the cluster never returns to an older spec. The write outdates the plan's preconditions.
+      checkHeld(signal);
+      await annotate(type, edited)(accepting(edited), { key, kube, signal });
+      return await attemptPass(options, acceptancesLeft - 1);
+    }
+    const plannedMs = now();
+    decision.durationMs.plan = plannedMs - decision.nowMs;
+
+    const ruling: Ruling | undefined = refusal
+      ? { approval: refusal }
+      : edited && rule(engine, edited, facts, plan);
+    if (ruling) decision.approval = ruling.approval;
+    const acting =
+      edited && ruling?.steps ? { ...engine, steps: { acceptSpec: annotate(type, edited) } } : engine;
+    const known = [given, edited?.['spec'], facts];
+    const acted = await act(acting, ruling?.steps ?? plan.steps, { key, kube, resource, signal }, now, known);
+    decision.steps = acted.records;
+    if (acted.error) decision.error = acted.error;
+    decision.durationMs.act = now() - plannedMs;
+    if (read && isNothingNew(decision, read)) decision.nothingNew = true;
+  } catch (error) {
+    decision.error = describeFailure(error, signal);
+  }
+  return decision;
+}
+
+/** Plans for the spec that is in force. If the edited one is refused, that is the accepted one, and `refusal` says why. */
+async function planInForce<Planned extends { plan: Plan }>(
+  engine: Engine,
+  stored: KubeObject | undefined,
+  planFor: (resource: KubeObject | undefined) => Promise<Planned>,
+): Promise<Planned & { edited?: KubeObject; refusal?: Approval }> {
+  if (!stored) return planFor(undefined);
+  const invalid = invalidEdit(engine, stored['spec']);
+  const instead = invalid && withAcceptedSpec(engine, stored);
+  if (instead) return { ...(await planFor(instead)), refusal: invalid };
+
+  const edited = fit(stored);
+  const planned = { ...(await planFor(inForce(engine, edited))), edited };
+  // A plan without a status refuses the spec as a whole, e.g. for the limits of its preset.
+  const { reason, status, blocked } = planned.plan;
+  const accepted = blocked && !status && !isAccepted(edited) && withAcceptedSpec(engine, edited);
+  if (!accepted) return planned;
+  const healing = await planFor(accepted);
+  return healing.plan.status
+    ? { ...healing, refusal: refusedEdit(reason, blocked.evidence, blocked.action) }
+    : healing;
+}
+
+/** The status is read for this alone, when all is decided and done. If it has changed since, that change wakes another pass. */
+const isNothingNew = (decision: Decision, { status = {} }: KubeObject): boolean =>
+  decision.steps.length === 0 &&
+  decision.error === undefined &&
+  nextStatus(status as WrittenStatus, [decision], `${decision.time.slice(0, 19)}Z`) === undefined;
+
+/** Writes annotations on the resource, unless it has changed since it was read. */
+const annotate =
+  (type: ResourceType, { metadata: { uid = '', resourceVersion } }: KubeObject): StepAction =>
+  (annotations, context) =>
+    patchAsRead(type, { metadata: { uid, resourceVersion, annotations } }, context);
+
+/** The resource, without its spec where that is being deleted anyway. Throws SPEC_UNFIT. */
+function fit(resource: KubeObject): KubeObject {
+  const unfit = whyUnfit(resource['spec']);
+  if (unfit === undefined) return resource;
+  if (resource.metadata.deletionTimestamp === undefined) throw new QuorateError('SPEC_UNFIT', unfit);
+  return { ...resource, spec: {} };
+}
+
+function identify({ metadata }: KubeObject): NonNullable<Decision['resource']> {
+  const { uid = '', generation = 0, resourceVersion = '', deletionTimestamp } = metadata;
+  return { uid, generation, resourceVersion, ...(deletionTimestamp !== undefined && { deleting: true }) };
+}
+
+/** Just what JSON keeps, so that a record tells all that was planned with. */
+function plainJson<Value>(value: Value): Value {
+  return JSON.parse(JSON.stringify(value)) as Value;
+}

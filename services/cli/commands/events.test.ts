@@ -1,0 +1,121 @@
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { after, test } from 'node:test';
+import { promisify } from 'node:util';
+import { readRecording, writeRecording } from '../../../libs/inspect/records/file.ts';
+import { plain } from '../../../libs/inspect/text/paint.ts';
+import { entryLines, sameLines } from '../../../libs/inspect/timeline/lines.ts';
+import { createTeller, inOrder, type StoryEntry } from '../../../libs/inspect/timeline/timeline.ts';
+import type { Decision } from '../../../libs/reconciler/decision.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
+import { until } from '../../../test/support/wait.ts';
+
+/** From a real run: a cluster of three is made, and a pod of it, which has no claim, is deleted by a person. */
+const recording = join(import.meta.dirname, '../../../libs/inspect/timeline/testing/pod-replaced.quorate');
+const cli = join(import.meta.dirname, '../main.ts');
+
+const { header, entries } = await readRecording(recording);
+const empty = await mkdtemp(join(tmpdir(), 'quorate-story-'));
+after(() => rm(empty, { recursive: true }));
+
+/** There is neither Kubernetes nor a bus. */
+const nowhere = { cwd: empty, env: { PATH: process.env['PATH'] } };
+
+/** What a command prints in a pipe. */
+async function printed(...args: string[]): Promise<string> {
+  const line = [cli, ...args, '--from', recording];
+  const { stdout } = await promisify(execFile)(process.execPath, line, nowhere);
+  return stdout;
+}
+
+const asIs = { serializers: [(text: unknown) => String(text)] };
+const snapshot = (name: string) =>
+  join(import.meta.dirname, `../../../libs/inspect/timeline/testing/pod-replaced.${name}.txt`);
+
+/** The snapshots are made anew by `npx node --test --test-update-snapshots`; then read what changed. */
+test('the story of a recording reads as it did, without a server, a colour or a width', async (context) => {
+  context.assert.fileSnapshot(await printed('events'), snapshot('facts'), asIs);
+  context.assert.fileSnapshot(await printed('events', '-v'), snapshot('events'), asIs);
+});
+
+test('why a pod is there reads as it did', async (context) => {
+  context.assert.fileSnapshot(await printed('why', 'pod/db-4'), snapshot('why-pod'), asIs);
+  context.assert.fileSnapshot(
+    await printed('why', 'condition/Recovering', 'db'),
+    snapshot('why-condition'),
+    asIs,
+  );
+});
+
+function tell(records: readonly RecordingEntry[]): StoryEntry[] {
+  const storyOf = createTeller();
+  return inOrder(records).flatMap(storyOf);
+}
+
+test('every event and pass is told once, each pass after what woke it, whichever stream is read first', () => {
+  // Each stream is read in its own order, and any of them first.
+  const told = tell(entries.toSorted((a, b) => Number('event' in a) - Number('event' in b)));
+  assert.deepEqual(told, tell(entries));
+  const changes = told.flatMap((entry) => (entry.type === 'change' ? [entry.event] : []));
+  assert.equal(changes.length, entries.filter((entry) => 'event' in entry).length);
+  assert.equal(new Set(changes).size, changes.length);
+  assert.equal(told.length, entries.length);
+  const place = (event: string) =>
+    told.findIndex((entry) => entry.type === 'change' && entry.event === event);
+  for (const [index, entry] of told.entries()) {
+    if (entry.type !== 'pass') continue;
+    for (const { event, object } of entry.wokenBy) if (object !== undefined) assert.ok(place(event) < index);
+  }
+});
+
+test('passes in a row that found the same are one line, and a gap in the numbers of a worker is told', () => {
+  const found = entries.flatMap((entry) => ('decision' in entry ? [entry.decision] : [])).at(-1);
+  assert.ok(found);
+  const pass = (hour: number, sequence: number, change: Partial<Decision> = {}): RecordingEntry => ({
+    decision: { ...found, time: `2026-11-21T${hour}:00:00.000Z`, sequence, ...change },
+  });
+  const passes = tell([
+    ...[pass(10, 1), pass(11, 2), pass(12, 1, { worker: 'other' }), pass(13, 3)],
+    pass(14, 6, { spec: { size: 5 } }),
+  ]).filter((entry) => entry.type === 'pass');
+  assert.deepEqual(
+    passes.map(({ same, missing }) => [same, missing]),
+    [[false, undefined], ...[1, 2, 3].map(() => [true, undefined]), [false, 2]],
+  );
+  const repeated = passes.filter(({ same }) => same);
+  assert.deepEqual(sameLines(repeated, plain), [
+    '11:00:00.000  3 more passes until 13:00:00.000, nothing changed',
+  ]);
+  assert.deepEqual(sameLines(repeated.slice(0, 1), plain), ['11:00:00.000  one more pass, nothing changed']);
+  assert.match(passes.flatMap((entry) => entryLines(entry, plain)).join('\n'), /missing +2 of the records/);
+});
+
+test('with --json every line is an entry', async () => {
+  const lines = (await printed('events', '--json')).trimEnd().split('\n');
+  assert.deepEqual(
+    lines.map((line) => JSON.parse(line) as StoryEntry),
+    JSON.parse(JSON.stringify(tell(entries))),
+  );
+});
+
+test('a story that is longer than a pipe holds is told to its end, however late it is read', async () => {
+  const message = 'a long word '.repeat(5000);
+  const long = entries.map((entry) => {
+    if (!('decision' in entry) || !entry.decision.plan) return entry;
+    return { decision: { ...entry.decision, plan: { ...entry.decision.plan, message } } };
+  });
+  const file = join(empty, 'long.quorate');
+  await writeRecording(file, header, long);
+  const line = [cli, 'events', '--json', '--from', file];
+  const { stdout } = spawn(process.execPath, line, { ...nowhere, stdio: ['ignore', 'pipe', 'inherit'] });
+  await until('more is told than is read ahead', () => stdout.readableLength >= stdout.readableHighWaterMark);
+  const lines = (await text(stdout)).trimEnd().split('\n');
+  assert.deepEqual(
+    lines.map((each) => JSON.parse(each) as StoryEntry),
+    JSON.parse(JSON.stringify(tell(long))),
+  );
+});

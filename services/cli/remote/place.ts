@@ -1,0 +1,27 @@
+import { resolve } from 'node:path';
+import { QuorateError } from '../../../libs/errors/catalogue.ts';
+import type { Place } from '../../../libs/inspect/fleet/place.ts';
+import { serviceAccountCredentials } from '../../../libs/kube/service-account.ts';
+import { readConfig, settings } from '../../../libs/service/config.ts';
+import { kubeFrom } from '../records/arguments.ts';
+import { readRun } from '../run-folder.ts';
+
+/**
+ * The API that KUBECONFIG names, or else that of the run in this folder, or of the pod that this runs in; `kube` is its
+ * id where it is given one. Throws CONFIG_INVALID without any.
+ */
+export async function findPlace(dir: string, kube?: string): Promise<Place> {
+  const run = await readRun(resolve(dir));
+  const kubeconfigPath = process.env['KUBECONFIG'] || run?.kubeconfigPath;
+  if (kubeconfigPath === undefined && serviceAccountCredentials() === undefined) {
+    throw new QuorateError(
+      'CONFIG_INVALID',
+      `KUBECONFIG is not set, there is no ~/.kube/config, and no "quorate up" runs in ${resolve(dir)}`,
+    );
+  }
+  // The records of a run here are about the API of that run alone.
+  const natsUrl =
+    process.env['NATS_URL'] || (kubeconfigPath === run?.kubeconfigPath ? run?.natsUrl : undefined);
+  const { QUORATE_NAMESPACES: namespaces } = readConfig(settings.pick({ QUORATE_NAMESPACES: true }));
+  return { kube: kubeFrom(kube), kubeconfigPath, namespaces, natsUrl };
+}

@@ -1,0 +1,104 @@
+import { stripVTControlCharacters } from 'node:util';
+import { paintFor } from '../../../libs/inspect/text/paint.ts';
+import { factLines } from '../../../libs/inspect/timeline/facts.ts';
+import { dayLine, entryLines, hangingIndent, sameLines } from '../../../libs/inspect/timeline/lines.ts';
+import {
+  createTeller,
+  inOrder,
+  type Pass,
+  type StoryEntry,
+} from '../../../libs/inspect/timeline/timeline.ts';
+import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
+import { openScreen } from './screen.ts';
+
+export interface StoryShown {
+  /** Tells more of it; the entries may come in any order, but none that belongs before those of an earlier call. */
+  tell(entries: readonly RecordingEntry[]): void;
+  end(): void;
+}
+
+/** Shows the story of one cluster on a stream: text for a terminal or a pipe, or a line of JSON for every entry. */
+export function storyTo(
+  stream: NodeJS.WriteStream,
+  options: {
+    key: string;
+    form: 'facts' | 'details' | 'json';
+    since: Date | undefined;
+    kept: Date | undefined;
+  },
+): StoryShown {
+  const { key, form, since, kept } = options;
+  const screen = openScreen(stream);
+  const paint = paintFor(stream);
+  const storyOf = createTeller();
+  /** Passes that found the same as the one before are one line, which is told when there is something else to tell. */
+  let same: Pass[] = [];
+  let count = 0;
+  let lastTime: string | undefined;
+  if (since !== undefined && kept !== undefined && kept > since)
+    console.error(paint('dim', `What is kept begins at ${kept.toISOString()}: nothing of before is told.`));
+
+  const show = (entry: StoryEntry) => {
+    if (since !== undefined && Date.parse(entry.time) < since.getTime()) return;
+    count++;
+    if (form === 'json') return screen.line(jsonLines(entry).join('\n'));
+    if (form === 'details' && entry.type === 'pass' && entry.same) return void same.push(entry);
+    const lines = (form === 'details' ? entryLines : factLines)(entry, paint);
+    if (lines.length === 0) return;
+    tellSame();
+    print(lines, entry.time);
+  };
+
+  const tellSame = () => {
+    const [first] = same;
+    if (first) print(sameLines(same, paint), first.time);
+    same = [];
+  };
+
+  const print = (lines: string[], time: string) => {
+    for (const line of [...dayLine(lastTime, time, paint), ...lines])
+      for (const row of wrapped(line, stream)) screen.line(row);
+    lastTime = time;
+  };
+
+  return {
+    tell(entries) {
+      for (const entry of inOrder(entries)) for (const told of storyOf(entry)) show(told);
+      screen.region(sameLines(same, paint));
+    },
+    end() {
+      screen.region([]);
+      tellSame();
+      if (count > 0) return;
+      const from =
+        kept === undefined ? 'nothing at all is kept' : `what is kept begins at ${kept.toISOString()}`;
+      console.error(`Nothing is recorded of ${key}${since ? ` since ${since.toISOString()}` : ''}; ${from}.`);
+    },
+  };
+}
+
+/** Programs that were written for the first release expect its repeats as entries of their own. */
+function jsonLines(entry: StoryEntry): string[] {
+  if (entry.type !== 'pass' || !entry.repeats) return [JSON.stringify(entry)];
+  const { repeats, decision, reason } = entry;
+  return [entry, { type: 'repeats', time: repeats.until, decision, ...repeats, reason }].map((each) =>
+    JSON.stringify(each),
+  );
+}
+
+/** A line as rows of the terminal, the later ones under the first one's text; in a pipe there is no width. */
+function wrapped(line: string, stream: NodeJS.WriteStream): string[] {
+  const columns = stream.isTTY ? stream.columns : Number.POSITIVE_INFINITY;
+  const widthOf = (text: string) => stripVTControlCharacters(text).length;
+  if (widthOf(line) <= columns || columns < 2 * hangingIndent) return [line];
+  const rows: string[] = [];
+  let row = '';
+  for (const word of line.split(/(?<=\S) (?=\S)/)) {
+    const longer = row === '' ? word : `${row} ${word}`;
+    if (row !== '' && widthOf(longer) > columns) {
+      rows.push(row);
+      row = `${' '.repeat(hangingIndent)}${word}`;
+    } else row = longer;
+  }
+  return [...rows, row];
+}

@@ -1,0 +1,126 @@
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Connect, connectRedis } from '../../libs/engines/redis/client/client.ts';
+import type { NodeFact } from '../../libs/engines/redis/facts.ts';
+import { redisBy } from '../../libs/engines/redis/index.ts';
+import { redisResource, redisSpec } from '../../libs/engines/redis/resource.ts';
+import { resourceTypeOf } from '../../libs/kube/definition.ts';
+import type { MemoryKube } from '../../libs/kube/memory-kube.ts';
+import { type KubeObject, labels, resourceTypes } from '../../libs/kube/object.ts';
+import { entriesOf } from '../../libs/members/auth/password.ts';
+import { type SimulatedNode, simulatedNode } from '../../libs/members/simulator/node.ts';
+import { restoredFrom } from '../../libs/members/testing/restored.ts';
+import { ownCertificate } from '../../libs/members/tls/certificates.ts';
+import type { Engine, Plan } from '../../libs/reconciler/contract.ts';
+import { Addresses } from '../../libs/sandbox/node/addresses.ts';
+import { environmentOf, type ReadEntries } from '../../libs/sandbox/node/environment.ts';
+import type { ContainerSpec } from '../../libs/sandbox/node/spec.ts';
+import { type RealRedis, type Restore, realRedis } from './redis.ts';
+
+/**
+ * What the likeness of Redis cannot prove: that Redis itself does as it does. The engine, its client and its steps run as they
+ * are, on real servers; only Kubernetes is simulated.
+ */
+export interface RedisStand {
+  kube: MemoryKube;
+  node: SimulatedNode;
+  servers: RealRedis;
+  /** Does this step, as a plan would have it done. */
+  act(step: string, args: unknown): Promise<unknown>;
+  specify(spec: object): void;
+  pass(): Promise<Plan>;
+  /** Passes until one is as wanted; what they were, if none is within this time. */
+  passUntil(isWanted: (plan: Plan) => boolean | Promise<boolean>, limitMs?: number): Promise<void>;
+  /** That of clients, if they need one. */
+  password(): string | undefined;
+  /** What every server says of itself. */
+  look(): Promise<(NodeFact & { ip: string; name: string })[]>;
+}
+
+export const isWell = ({ reason }: Plan): boolean => reason === 'Healthy';
+
+/** `restore`: it begins with a backup, which this puts into the data folders of its members. */
+export async function openRedisStand(
+  connect: Connect = connectRedis,
+  speed = 1,
+  restore?: Restore,
+): Promise<RedisStand> {
+  const servers = await realRedis(2000, environment, restore);
+  // Another stand at the same addresses would be joined to this one's cluster.
+  const { network } = await Addresses.claim();
+  const node = simulatedNode('redis', servers, Date.now(), network);
+  const { kube } = node;
+  const engine = redisBy(connect, () => performance.now() * speed) as Engine;
+  const { signal } = new AbortController();
+  const redisType = resourceTypeOf(redisResource);
+  const key = { engine: 'redis', namespace: 'default', name: 'example' };
+  const act = async (step: string, args: unknown) => engine.steps[step]?.(args, { key, kube, signal });
+
+  const secret = (name: string) =>
+    entriesOf(kube.kept(resourceTypes.secret).find(({ metadata }) => metadata.name === name));
+  const password = () => secret('example-password')['password'];
+
+  /** That of a member's container, from what the simulated Kubernetes has. */
+  function environment(member: string): Record<string, string> {
+    const pod = kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === member);
+    const spec = pod?.['spec'] as { containers: ContainerSpec[] } | undefined;
+    const container = spec?.containers[0];
+    // Nobody knows the names of services here.
+    const isFound = ({ metadata }: KubeObject) => metadata.labels?.[labels.role] === 'primary';
+    const found = kube.kept(resourceTypes.pod).find(isFound)?.['status'] as { podIP?: string } | undefined;
+    const read: ReadEntries = (_kind, name) =>
+      Object.fromEntries(Object.entries(secret(name)).map(([entry, value]) => [entry, Buffer.from(value)]));
+    if (!pod || !container) return {};
+    return { ...environmentOf(pod, container, {}, read), PRIMARY: found?.podIP ?? '' };
+  }
+
+  async function pass(): Promise<Plan> {
+    node.tick();
+    servers.mount(secret(ownCertificate(key.name).secret));
+    const resource = await kube.get(redisType, key.namespace, key.name);
+    const facts = await engine.observe({ key, kube, resource, signal });
+    const plan = engine.plan(redisSpec.parse(resource?.['spec']), facts, node.nowMs());
+    for (const { step, args } of plan.steps) {
+      const done = await act(step, args);
+      if (done?.outcome === 'moved') break;
+    }
+    return plan;
+  }
+
+  return {
+    ...{ kube, node, servers, act, pass, password },
+    specify(spec) {
+      kube.put(redisType, {
+        ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Redis', spec: redisSpec.parse(spec) },
+        metadata: {
+          ...{ annotations: restore ? restoredFrom : {}, ...kube.kept(redisType)[0]?.metadata },
+          ...{ namespace: 'default', name: 'example', uid: 'uid' },
+        },
+      });
+    },
+    async passUntil(isWanted, limitMs = 90_000) {
+      const told: string[] = [];
+      for (const endMs = Date.now() + limitMs; Date.now() < endMs; await sleep(100)) {
+        const plan = await pass().catch(
+          (error: Error): Plan => ({
+            ...{ reason: 'Failed', message: error.message, steps: [], status: undefined },
+          }),
+        );
+        if (plan.message !== told.at(-1)) told.push(plan.message);
+        if (await isWanted(plan)) return;
+      }
+      assert.fail(`it does not come to its end:\n${told.join('\n')}`);
+    },
+    async look() {
+      const facts = node.running().map(async ({ ip, name }) => {
+        const client = connectRedis(ip, { timeoutMs: 5000, signal, password: password() });
+        try {
+          return { ...(await client.look()), ip, name };
+        } finally {
+          client.close();
+        }
+      });
+      return Promise.all(facts);
+    },
+  };
+}
