@@ -9,7 +9,8 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
+import { movedModules } from '../../libs/sdk/moved.ts';
 
 /**
  * `npm run prepare`: compiles the npm package into dist/, because Node runs no TypeScript under node_modules. npm calls it for
@@ -38,6 +39,13 @@ run(process.execPath, 'services/console/server/page.ts', 'dist/services/console/
 const isAsset = (path: string): boolean => statSync(path).isFile() && !/\.ts$|\/testing\//.test(path);
 for (const path of globSync(['libs/**', 'deploy/examples/*']).filter(isAsset))
   cpSync(path, join('dist', path));
+
+for (const [old, current] of Object.entries(movedModules)) {
+  // Test support is not in the package.
+  if (current.includes('/testing/')) continue;
+  const forward = `export * from './${relative(dirname(old), current).replace(/ts$/, 'js')}';\n`;
+  for (const extension of ['js', 'd.ts']) write(`dist/libs/${old.replace(/ts$/, extension)}`, forward);
+}
 
 write('dist/package.json', JSON.stringify({ version, type: 'module' }));
 // What the sandbox mounts as /app in place of Quorate's image, see `ownImage`.

@@ -13,9 +13,9 @@ import { replay } from '../reconciler/replay.ts';
 import { everything } from '../reconciler/scope.ts';
 import { redact } from '../reconciler/secrets.ts';
 import { engine as app } from './app/index.ts';
-import { etcdBy } from './etcd/index.ts';
+import { engine as etcd } from './etcd/index.ts';
 import { etcdLikeness } from './etcd/simulator/simulator.ts';
-import { zookeeperBy } from './zookeeper/index.ts';
+import { engine as zookeeper } from './zookeeper/index.ts';
 import { zookeeperLikeness } from './zookeeper/simulator/simulator.ts';
 
 const env = [{ name: 'TOKEN', value: 'planted-secret' }];
@@ -25,7 +25,7 @@ const worlds = {
     const likeness = etcdLikeness();
     const spec = { size: 3, pod: { env, persistentVolumeClaimSpec: {} } };
     return {
-      engine: etcdBy(likeness.connect),
+      engine: etcd.connectedTo(likeness.connect),
       node: simulatedNode('etcd', likeness),
       spec,
       edit: { size: 1 },
@@ -35,7 +35,7 @@ const worlds = {
     const likeness = zookeeperLikeness(() => node.disks());
     const node: SimulatedNode = simulatedNode('zookeeper', likeness);
     return {
-      engine: zookeeperBy(likeness.connect),
+      engine: zookeeper.connectedTo(likeness.connect),
       node,
       spec: { members: 3, pod: { env } },
       edit: { members: 1 },

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { z } from 'zod';
 import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import type { Engine } from '../reconciler/contract.ts';
+import { sourceOf } from '../sdk/moved.ts';
 
 const callable = z.custom((value) => typeof value === 'function', 'must be a function');
 const word = z.string().regex(/^[a-z][a-z0-9]*$/);
@@ -42,7 +43,7 @@ export async function outsideEngines(named = ''): Promise<Engine[]> {
 
 /** In the npm package, the modules are compiled. */
 function ownModule(specifier: string): string {
-  const path = specifier === 'quorate' ? 'libs/sdk/index.ts' : specifier.slice('quorate/'.length);
+  const path = sourceOf(specifier);
   return new URL(`../../${path.replace(/\.ts$/, extname(import.meta.filename))}`, import.meta.url).href;
 }
 
@@ -53,9 +54,7 @@ async function load(name: string): Promise<Engine> {
   const problems = exported.safeParse(module).error?.issues ?? [];
   const said = problems.map(({ path, message }) => `${path.join('.')}: ${message}`);
   if (said.length > 0) throw refusal(`${name} exports no engine: ${said.join('; ')}`);
-  // The pods of backups know only our own.
-  const { copying: _copying, ...engine } = (module as { engine: Engine }).engine;
-  return engine;
+  return (module as { engine: Engine }).engine;
 }
 
 /** Throws CONFIG_INVALID where an engine would get the clusters of another. */

@@ -1,92 +1,112 @@
 import { resourceTypes } from '../kube/object.ts';
-import type { Answer, Engine, ObserveContext, StepAction } from '../reconciler/contract.ts';
+import type { Answer, Engine, Look, ObserveContext, Observed, StepAction } from '../reconciler/contract.ts';
 import { type Credentials, observeWithCredentials } from './auth/credentials.ts';
 import type { Passwords } from './auth/password.ts';
+import type { MemberClient } from './client/member-client.ts';
 import type { Facts } from './facts/facts.ts';
-import { answer, observe } from './facts/observe.ts';
-import { lookAt } from './facts/poll.ts';
+import { observe } from './facts/observe.ts';
+import { type Looking, lookAt } from './facts/poll.ts';
 import type { MembersPlanner } from './planner.ts';
 import type { Rules } from './rules.ts';
 import { anyProgram } from './simulator/any-program.ts';
-import { aheadOf } from './simulator/forecast.ts';
-import type { Process } from './simulator/node.ts';
+import { aheadOf, type FamiliarLikeness } from './simulator/forecast.ts';
 import { sharedSteps } from './steps/table.ts';
 
-/** A connection to one member. Its calls reject where there is no answer. */
-export interface Connection<Value> {
-  /** What the member says of itself. Leave out what changes while nothing happens, or the cluster never rests. */
-  look(): Promise<Value>;
-  close?(): void;
+/** What an engine's own `observe` works with. */
+export interface Observing<Open, Said> {
+  /** Reads the Kubernetes objects and asks every member: the default `observe`. */
+  observeMembers(): Promise<Facts<Said>>;
+  connect: Open;
+  ask(address: string, signal: AbortSignal): Promise<Said>;
+  /** By address. `observeMembers` fills it, and `connect` reads it. */
+  credentials: Map<string, Credentials>;
+  /** No pod IP is real: use nothing but `connect` and the Kubernetes API. */
+  isSimulated: boolean;
 }
 
-/** How members are reached. The signal is aborted when nobody waits for the answer any more. */
-export type Connect<Client> = (ip: string, signal: AbortSignal, credentials?: Credentials) => Client;
-
-/** The part of an engine that touches the world. */
-export interface Reach<Value, Client extends Connection<Value> = Connection<Value>> {
-  connect: Connect<Client>;
-  /** Members have a password, and may speak TLS. `connect` is given what that takes. */
-  hasPassword?: true;
-  /** The same for members that have no password. */
-  hasTls?: true;
-  /**
-   * The same for one of the members that run in a simulated world, where `quorate plan` and random histories happen. Absent where
-   * an engine has a `simulate` of its own.
-   */
-  likeness?(process: Process, running: Process[]): Client;
-  /** What is asked besides, once all members have been: facts of its own. */
-  observeMore?(
-    facts: Facts<Answer<Value>>,
-    context: ObserveContext,
-    connect: Connect<Client>,
-  ): Promise<object>;
-  /** Steps of its own, beside the shared ones. */
+export interface EngineDefinition<Spec, Said, Open, All extends Facts<Said>>
+  extends Pick<Engine, 'copying' | 'example' | 'commandFields'> {
+  planner: MembersPlanner<Spec, Said>;
+  rules: Rules<Spec, Said>;
+  /** Without it, members are not queried, and pod readiness is all that is known of them. */
+  client?: MemberClient<Open, Said> | undefined;
+  /** The Secrets that are read for `client`. With `password`, TLS certificates are read too. */
+  credentials?: 'password' | 'tls' | undefined;
+  /** For facts of its own. */
+  observe?(context: ObserveContext, observing: Observing<Open, Said>): Promise<All>;
+  /** How an idle cluster is polled; `lookAt` by default. */
+  look?(defaults: Looking<Said>): Look<All>;
+  /** Added to the shared steps. One with the name of a shared step replaces it. */
   steps?(
-    connect: Connect<Client>,
+    connect: Open,
     passwordsOf: (ip: string) => Passwords | undefined,
+    now: () => number,
   ): Record<string, StepAction>;
+  /** A model of the database, for `quorate plan`. By default members start, become ready and answer nothing. */
+  simulator?(observed: Observed<Spec, All>): FamiliarLikeness<Said> & { connect?: NoInfer<Open> };
 }
 
-/** How long one member may take to answer, in milliseconds; a frozen one costs a pass this much. */
-const answerTimeoutMs = 1500;
+export interface DefinedEngine<Spec, All, Open> extends Engine<Spec, All> {
+  /** The same engine with another transport and clock, for simulators and tests. */
+  connectedTo(connect: Open, now?: () => number): Engine<Spec, All>;
+}
 
-/** The engine of a database whose members are numbered pods. Without `reach`, members are asked nothing. */
-export function engineFor<Spec, Value, Client extends Connection<Value>>(
-  planner: MembersPlanner<Spec, Answer<Value>>,
-  rules: Rules<Spec, Answer<Value>>,
-  reach?: Reach<Value, Client>,
-): Engine<Spec, Facts<Answer<Value>>> {
-  /** By address, as the last observation found them. */
-  const known = new Map<string, Credentials>();
-  const connect = (ip: string, signal: AbortSignal) => reach?.connect(ip, signal, known.get(ip)) as Client;
-  const ask = (ip: string, signal: AbortSignal): Promise<Answer<Value>> =>
-    answer(async () => {
-      if (!reach) return null as Value;
-      const member = connect(ip, AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)]));
-      return member.look().finally(() => member.close?.());
-    });
+/** The engine of a database whose members are numbered pods. */
+export function defineEngine<Spec, Said, Open, All extends Facts<Said> = Facts<Said>>(
+  definition: EngineDefinition<Spec, Said, Open, All>,
+): DefinedEngine<Spec, All, Open> {
+  return {
+    ...assemble(definition, definition.client?.connect, false),
+    connectedTo: (connect, now) => assemble(definition, connect, true, now),
+  };
+}
+
+function assemble<Spec, Said, Open, All extends Facts<Said>>(
+  definition: EngineDefinition<Spec, Said, Open, All>,
+  transport: Open | undefined,
+  isSimulated: boolean,
+  now = (): number => performance.now(),
+): Engine<Spec, All> {
+  const { planner, rules, client, copying, example, commandFields } = definition;
+  const credentials = new Map<string, Credentials>();
+  const connect = (transport && client?.authenticated(transport, credentials)) as Open;
+  const ask = async (address: string, signal: AbortSignal): Promise<Said> =>
+    client ? client.ask(connect, address, signal) : ({ ok: true, value: null } as Said);
+  // An engine whose members report anything but an `Answer` defines `observe` and `look` itself.
+  const isAnswer = (said: Said): boolean => (said as Answer<unknown>).ok;
+  const defaults: Looking<Said> = { ask, isWell: isAnswer };
   return {
     ...planner,
+    ...(copying && { copying }),
+    ...(example && { example }),
+    ...(commandFields && { commandFields }),
     owned: [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget],
-    async observe(context) {
-      const facts = await (reach?.hasPassword || reach?.hasTls
-        ? observeWithCredentials(rules, known, ask, context, reach.hasPassword === true)
-        : observe(
-            rules,
-            { ask: ({ ip }, { signal }) => ask(ip, signal), isAnswer: ({ ok }) => ok },
-            context,
-          ));
-      return { ...facts, ...(await reach?.observeMore?.(facts, context, connect)) };
+    observe(context) {
+      const observeMembers = (): Promise<Facts<Said>> =>
+        definition.credentials
+          ? observeWithCredentials(
+              rules,
+              credentials,
+              { ask, isAnswer },
+              context,
+              definition.credentials === 'password',
+            )
+          : observe(rules, { ask: ({ ip }, { signal }) => ask(ip, signal), isAnswer }, context);
+      const own = definition.observe?.(context, { observeMembers, connect, ask, credentials, isSimulated });
+      return own ?? (observeMembers() as Promise<All>);
     },
-    look: reach ? lookAt({ ask, isWell: ({ ok }) => ok }) : { answers: () => ({}), ask: async () => null },
-    steps: { ...sharedSteps(rules), ...reach?.steps?.(connect, (ip) => known.get(ip)?.passwords) },
+    look:
+      definition.look?.(defaults) ??
+      (client ? lookAt(defaults) : { answers: () => ({}), ask: async () => null }),
+    steps: {
+      ...sharedSteps(rules),
+      ...definition.steps?.(connect, (ip) => credentials.get(ip)?.passwords, now),
+    },
     simulate: (observed) =>
-      aheadOf(observed, () => {
-        const likeness = anyProgram<Value, Client>(reach?.likeness);
-        return {
-          engine: engineFor(planner, rules, reach && { ...reach, connect: likeness.connect }),
-          likeness,
-        };
+      aheadOf(observed, (simulatedNow) => {
+        const likeness =
+          definition.simulator?.(observed) ?? (anyProgram() as FamiliarLikeness<Said> & { connect?: Open });
+        return { engine: assemble(definition, likeness.connect, true, simulatedNow), likeness };
       }),
   };
 }

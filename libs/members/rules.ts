@@ -7,6 +7,7 @@ import type { ClaimSpec } from './objects/made-with.ts';
 import type { ExternalAccess } from './spec/external-access.ts';
 import type { PodSpec } from './spec/pod.ts';
 import type { Versions } from './spec/version-support.ts';
+import type { Notes } from './state.ts';
 import type { MemberTls } from './tls/certificates.ts';
 
 /**
@@ -19,6 +20,14 @@ export interface Rules<Spec = any, Said = any, Start = any> {
   /** The first part of every key; also the name of the container that runs it. */
   name: string;
   resource: ResourceDefinition & { spec: z.ZodType<Spec> };
+  /**
+   * The engine's own fields in the annotation `quorate.io/notes`, all optional. `recordNotes` writes them and `world.notes` has
+   * them. A field that is not declared here is dropped on reading. Refer to a PVC as `{ name, claim: uid }`: the uid is then
+   * updated after a restore of the namespace.
+   */
+  state?: z.ZodType<object>;
+  /** The members that those fields name. Their pods and PVCs are looked up even if they have lost their labels. */
+  membersInState?(notes: Notes): string[];
   /** The releases of the database that this spec runs, for the condition `VersionSupported`. */
   versions?(spec: Spec): Versions;
   /** That of the first member: its name is `<cluster>-<firstNumber>`. */

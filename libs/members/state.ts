@@ -13,15 +13,16 @@ export const notesAnnotation = 'quorate.io/notes';
 export const backToAnnotation = 'quorate.io/back-to';
 
 /** Far more than are ever given, and far less than member names can hold: what is higher was not written by us. */
-const mostNumbers = 99_999_999;
+export const storedNumber = z.number().int().min(0).max(99_999_999);
 
+/** The fields that the shared part reads. An engine declares its own in `Rules.state`. */
 const notesSchema = z.object({
   /** How many members the cluster began with. While it has not formed, 0 means that it is to begin anew, after `lastNumber`. */
-  seeds: z.number().int().min(0).max(mostNumbers),
+  seeds: storedNumber,
   /** The group of each of them, where members are in groups. */
   seedGroups: z.array(z.string()).optional(),
   /** The highest member number ever given. A number is never given twice. */
-  lastNumber: z.number().int().min(0).max(mostNumbers),
+  lastNumber: storedNumber,
   /** True once they have formed a cluster: from then on no member is ever started as a new cluster. */
   formed: z.boolean(),
   /** It has formed, or will, before the backup is brought in that it begins with. Clients find nobody until that is done. */
@@ -40,41 +41,8 @@ const notesSchema = z.object({
   upgradingFrom: z.string().optional(),
   /** Members may list each other under addresses where TLS is spoken, with this certificate. */
   tls: certificateFiles.optional(),
-  /** None is listed under any other address, so members that return together need to hear nobody without TLS. */
-  onlyTls: z.literal(true).optional(),
-  /** Who was told last to write its database file anew, and when: until that is smaller. */
-  defragmented: z.object({ name: z.string(), atMs: z.number().int() }).optional(),
-  /** Since when all members run this version without its features, so that they can go back. */
-  held: z.object({ version: z.string(), sinceMs: z.number().int() }).optional(),
-  /** By which version's features data is written that no older one can read, e.g. "4.4". */
-  features: z.string().optional(),
-  /** By topic, the names of the settings that it has from the spec. */
-  topicSettings: z.record(z.string(), z.array(z.string())).optional(),
   /** Who votes, where members without a majority cannot say so: their names. */
   voters: z.array(z.string()).optional(),
-  /** The places of members in the ring of their data, by their names. */
-  places: z
-    .record(
-      z.string(),
-      z.object({
-        id: z.string(),
-        /** It is that of a lost member, who was last at this address, until its successor has joined. */
-        replaces: z.string().optional(),
-      }),
-    )
-    .optional(),
-  /** Who was told last to compare its data with the others, and when. */
-  repair: z
-    .object({
-      ...{ name: z.string(), atMs: z.number().int(), isOver: z.literal(true).optional() },
-      /** Who was not done when the last turn of its own was over. */
-      late: z.array(z.string()).optional(),
-    })
-    .optional(),
-  /** Members older than the one of this number drop what they have given away, in their order. Those up to `done` have. */
-  cleanup: z.object({ after: z.number().int(), done: z.number().int() }).optional(),
-  /** Who was told to give its part of the data to the others. */
-  leaving: z.string().optional(),
   /** Where a database elects nobody: whom Quorate lets lead. */
   leader: z
     .object({
@@ -99,31 +67,6 @@ const notesSchema = z.object({
       timeline: z.number().int().min(1).optional(),
     })
     .optional(),
-  /**
-   * The member that gets all data of the leader, to lead in its place with a version that cannot read the files of this one. It is no
-   * member yet.
-   */
-  successor: z
-    .object({
-      number: z.number().int().min(0).max(mostNumbers),
-      version: z.string(),
-      /** The uid of the claim of the leader that it gets its data from. */
-      of: z.string(),
-      /** The leader is told to confirm nothing any more: either of them may lead by now. */
-      takingAtMs: z.number().int().optional(),
-      /** When it was last given up that it takes over. */
-      triedAtMs: z.number().int().optional(),
-    })
-    .optional(),
-  /** How it was before that: members of these numbers have data of that version. */
-  before: z
-    .object({
-      members: z.array(z.number().int().min(0).max(mostNumbers)),
-      version: z.string(),
-      atMs: z.number().int(),
-      leader: z.object({ name: z.string(), claim: z.string(), timeline: z.number().int().min(1) }),
-    })
-    .optional(),
 });
 
 export type Notes = z.infer<typeof notesSchema>;
@@ -134,13 +77,18 @@ export type NotesFact =
   | { state: 'damaged'; text: string };
 
 /** Notes of a cluster that began with more members than its kind can have were not written by us. */
-export function parseNotes(text: string | undefined, mostMembers: number): NotesFact {
+export function parseNotes(
+  text: string | undefined,
+  mostMembers: number,
+  state?: z.ZodType<object>,
+): NotesFact {
   if (text === undefined) return { state: 'absent' };
   try {
-    const read = notesSchema.safeParse(JSON.parse(text));
-    if (read.success && read.data.seeds <= mostMembers) return { state: 'recorded', notes: read.data };
+    const stored: unknown = JSON.parse(text);
+    const notes = { ...notesSchema.parse(stored), ...state?.parse(stored) };
+    if (notes.seeds <= mostMembers) return { state: 'recorded', notes };
   } catch {
-    // Not JSON: damaged like any other text that is none.
+    // Not JSON, or not of the schema.
   }
   return { state: 'damaged', text };
 }

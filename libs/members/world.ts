@@ -17,7 +17,7 @@ import type { Notes } from './state.ts';
 
 /** Everything a situation may look at: the facts of a cluster that exists and whose objects could be read. */
 // biome-ignore lint/suspicious/noExplicitAny: see `Rules`
-export interface World<Spec = any, Said = any> {
+export interface World<Spec = any, Said = any, Stored extends Notes = Notes> {
   rules: Rules<Spec, Said>;
   spec: Spec;
   /** As the spec asks for it, but for the version, which is the recorded one: a changed one is a decision of its own. */
@@ -27,7 +27,7 @@ export interface World<Spec = any, Said = any> {
   resource: ResourceFact;
   cluster: Cluster;
   /** What is recorded; `undefined` before the first member. */
-  notes: Notes | undefined;
+  notes: Stored | undefined;
   /** Pods, claims, services and disruption budgets that this very resource owns, sorted by name. */
   pods: PodFact[];
   claims: ClaimFact[];
@@ -157,3 +157,28 @@ export const claimOf = (
 /** The claim of the member that runs in this pod, whether the pod uses it or not. */
 export const claimOfPod = (world: Pick<World, 'claims' | 'cluster'>, pod: PodFact): ClaimFact | undefined =>
   claimOf(world, memberNumber(world.cluster.name, pod.name) ?? 0);
+
+export interface Member<Value> {
+  name: string;
+  number: number;
+  pod: PodFact | undefined;
+  claim: ClaimFact | undefined;
+  /** `undefined` if it does not answer. */
+  said: Value | undefined;
+}
+
+/** Every member that has a pod or a PVC, sorted by number. */
+export function membersOf<Value>(
+  world: Pick<World<unknown, Answer<Value>>, 'facts' | 'cluster' | 'pods' | 'claims'>,
+): Member<Value>[] {
+  const { facts, cluster, pods, claims } = world;
+  const numbers = [...pods, ...claims].flatMap(({ name }) => memberNumber(cluster.name, name) ?? []);
+  return [...new Set(numbers)]
+    .sort((a, b) => a - b)
+    .map((number) => {
+      const name = memberName(cluster.name, number);
+      const answer = facts.members[name];
+      const said = answer?.ok ? answer.value : undefined;
+      return { name, number, pod: podOf(world, number), claim: claimOf(world, number), said };
+    });
+}

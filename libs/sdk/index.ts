@@ -1,4 +1,4 @@
-/** `import … from 'quorate'`: reads and replays what Quorate records. Engines import `quorate/libs/…`, see docs/development/outside-engines.md. */
+/** `import … from 'quorate'`: reads and replays what Quorate records. Engines import `quorate/sdk`, see docs/development/outside-engines.md. */
 
 export { plannerOf } from '../engines/planners.ts';
 export type { Engine, Plan, Step } from '../reconciler/contract.ts';

@@ -37,6 +37,7 @@ const mayImport: Record<string, string[]> = {
     'libs/kube/object.ts',
     'libs/kube/definition.ts',
     'libs/kube/memory-kube.ts',
+    'libs/sdk/moved.ts',
   ],
   'libs/sandbox': [
     'libs/errors',

@@ -16,7 +16,7 @@ const entries = [
 const pure = [
   /^libs\/(errors|compat)\//,
   /^libs\/reconciler\/(?!reconcile|act|testing)/,
-  /^libs\/members\/(?!(facts|backup)\/observe\.ts|facts\/poll\.ts|steps\/(?!plan\.ts|deletions\.ts)|client\/|testing\/)/,
+  /^libs\/members\/(?!runtime\.ts|(facts|backup)\/observe\.ts|facts\/poll\.ts|steps\/(?!plan\.ts|deletions\.ts)|client\/|testing\/)/,
   /^libs\/controllers\/[^/]+\/(?!(observe|engine|steps)\.ts)/,
   /^libs\/store\/place\.ts$/,
   /^libs\/engines\/(planners|names|versions)\.ts$/,
@@ -73,7 +73,7 @@ function isPureImport(target: string, names: string[]): boolean {
 }
 
 /** The imports that are there at run time, with the names that are taken. */
-function valueImports(text: string): { names: string[]; target: string }[] {
+export function valueImports(text: string): { names: string[]; target: string }[] {
   const statements = text.matchAll(
     /^(?:import|export) (?!type )([^;'"]*?)from '([^']+)';|^import '([^']+)';|\bimport\('([^']+)'\)/gm,
   );

@@ -5,7 +5,7 @@ import { values } from '../../deploy/chart/values.ts';
 import { engines } from '../../libs/engines/index.ts';
 import { crdOf } from '../../libs/kube/crd.ts';
 import { decisionSchema } from '../../libs/reconciler/decision.ts';
-import { definitionsOf } from '../../libs/reconciler/definitions.ts';
+import { sourceOf } from '../../libs/sdk/moved.ts';
 import { createMetrics } from '../../libs/service/metrics.ts';
 import { createProgram } from '../../services/cli/program.ts';
 import { apiOf, type Sources } from '../../services/console/server/api.ts';
@@ -15,7 +15,7 @@ import { jsonOutputs } from './json-outputs.ts';
 export async function surface(): Promise<string[]> {
   const { questions, streams } = apiOf({} as Sources);
   const lines = [
-    ...definitionsOf(engines).flatMap((definition) => crdLines(crdOf(definition) as unknown as Crd)),
+    ...engines.flatMap(({ resource }) => crdLines(crdOf(resource) as unknown as Crd)),
     ...schemaLines('value ', z.toJSONSchema(values, { io: 'input' }) as Schema),
     ...schemaLines('record ', z.toJSONSchema(decisionSchema, { io: 'input' }) as Schema),
     ...createProgram().commands.flatMap(flagLines),
@@ -112,7 +112,7 @@ function flagLines(command: Command): string[] {
 /** What has no list at run time is found by how the source spells it. */
 const spellings: Record<string, RegExp> = {
   key: /'(quorate\.io\/[a-z-]+|etcd\.version)'/g,
-  metric: /['`](quorate_[a-z_]+)['`]/g,
+  metric: /['`](quorate_[a-z_]*[a-z])['`]/g,
   variable: /\b((?:QUORATE|NATS|REDIS)_[A-Z_]+)(?::(?! entry| JSON)|'\])/g,
   error: /^ +([A-Z_]+): entry\(/gm,
   // Of plans, conditions and Events, and the types of conditions.
@@ -120,7 +120,7 @@ const spellings: Record<string, RegExp> = {
     /(?:\b(?:reason|type|otherwise|failing|approvalRequired|taking|refused)\b[^'\n]{0,40}|\[|\bcondition\(\s*| [?:] )'([A-Z][a-z]+(?:[A-Z][a-z]*)*)'/g,
 };
 
-const notPublic = /\.test\.ts$|\/(testing|sandbox|simulate|page)\/|likeness/;
+const notPublic = /\.test\.ts$|\/(testing|sandbox|simulator|page)\/|simulator\.ts$/;
 
 function spelledOut(): string[] {
   const files = globSync('{libs,services}/**/*.ts').filter((path) => !notPublic.test(path));
@@ -133,28 +133,17 @@ function spelledOut(): string[] {
   });
 }
 
-/** What the pages for authors of engines import, and what surface.txt says that they once did, as far as it is still exported. */
+/** All exports of the two entries, and what surface.txt promises of other modules, as far as it is still exported. */
 async function documentedImports(): Promise<string[]> {
-  const pages = ['docs/development/outside-engines.md', 'docs/development/write-an-engine.md']
-    .map((path) => readFileSync(path, 'utf8'))
-    .join('');
-  const shown = [
-    ...pages.matchAll(/^import \{([^}]+)\} from '(?:quorate\/libs|\.\.\/\.\.)\/([^']+)';/gm),
-  ].flatMap(([, names = '', path]) =>
-    names
-      .split(',')
-      .flatMap((name) => /^\s*(?!type )(\w+)/.exec(name)?.[1] ?? [])
-      .map((name) => `import quorate/libs/${path} ${name}`),
+  const entries = ['quorate', 'quorate/sdk'];
+  const listed = new Set(promised().filter((line) => line.startsWith('import ')));
+  const specifiers = new Set([...entries, ...[...listed].map((line) => line.split(' ')[1] ?? '')]);
+  const exported = [...specifiers].map(async (specifier) =>
+    Object.keys(await import(`../../${sourceOf(specifier)}`))
+      .map((name) => `import ${specifier} ${name}`)
+      .filter((line) => entries.includes(specifier) || listed.has(line)),
   );
-  const entry = Object.keys(await import('../../libs/sdk/index.ts')).map((name) => `import quorate ${name}`);
-  const kept = [...shown, ...promised().filter((line) => line.startsWith('import quorate/'))].map(
-    async (line) => {
-      const [, path = '', name = ''] = line.split(' ');
-      const module: object = await import(path.replace('quorate/', '../../')).catch(() => ({}));
-      return name in module ? [line] : [];
-    },
-  );
-  return [...entry, ...(await Promise.all(kept)).flat()];
+  return (await Promise.all(exported)).flat();
 }
 
 /** Below these stand the user's data, or a status that the CRDs describe. */

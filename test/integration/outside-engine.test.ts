@@ -89,9 +89,7 @@ test('the chart loads it in every service, with the rights for its kind', async 
           .flatMap(({ verbs }) => verbs)
           .sort(),
       );
-    // Only a restore creates clusters, and this engine has no backups.
-    const ofApps = rightsTo('quorate.io', 'apps').map((verbs) => verbs.filter((verb) => verb !== 'create'));
-    assert.deepEqual(rightsTo(group, plural), ofApps, role.metadata.name);
+    assert.deepEqual(rightsTo(group, plural), rightsTo('quorate.io', 'apps'), role.metadata.name);
   }
 });
 

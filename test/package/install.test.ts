@@ -149,6 +149,9 @@ describe('an installation', { concurrency: 2 }, () => {
     assert.match(await typed('QUORATE_ENGINES=./idler.mjs quorate new idler'), /^kind: Idler$/m);
     const program = `import { version } from 'quorate';
       import { ownPaths } from 'quorate/libs/members/spec.ts';
+      import { ownPaths as fromSdk } from 'quorate/sdk';
+      import type { Answer } from 'quorate/libs/engine/contract.ts';
+      export const same: Answer<typeof ownPaths> = { ok: true, value: fromSdk };
       // @ts-expect-error It has types.
       export const wrong: number = ownPaths.image;
       console.log(version, ownPaths.image);`;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Connect, connectRedis } from '../../libs/engines/redis/client/client.ts';
 import type { NodeFact } from '../../libs/engines/redis/facts.ts';
-import { redisBy } from '../../libs/engines/redis/index.ts';
+import { engine as redis } from '../../libs/engines/redis/index.ts';
 import { redisResource, redisSpec } from '../../libs/engines/redis/resource.ts';
 import { resourceTypeOf } from '../../libs/kube/definition.ts';
 import type { MemoryKube } from '../../libs/kube/memory-kube.ts';
@@ -50,7 +50,7 @@ export async function openRedisStand(
   const { network } = await Addresses.claim();
   const node = simulatedNode('redis', servers, Date.now(), network);
   const { kube } = node;
-  const engine = redisBy(connect, () => performance.now() * speed) as Engine;
+  const engine = redis.connectedTo(connect, () => performance.now() * speed) as Engine;
   const { signal } = new AbortController();
   const redisType = resourceTypeOf(redisResource);
   const key = { engine: 'redis', namespace: 'default', name: 'example' };

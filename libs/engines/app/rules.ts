@@ -1,5 +1,4 @@
-import type { Rules, Template } from '../../members/rules.ts';
-import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import { claimFor, ownPaths, type Rules, type Template } from '../../members/index.ts';
 import { restoreCommand } from './backup/restore.ts';
 import type { AppSaid } from './facts.ts';
 import { type AppSpec, appResource, mostMembers } from './resource.ts';

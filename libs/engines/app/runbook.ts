@@ -1,29 +1,27 @@
-import type { Facts } from '../../members/facts/facts.ts';
-import { standing } from '../../members/objects/ensure.ts';
-import { planBy } from '../../members/plan.ts';
 import {
   badName,
+  claimMissing,
+  correcting,
   dataFound,
+  type Facts,
+  imageCorrected,
+  noting,
   originDamaged,
   paused,
+  planBy,
+  podFinished,
   predecessorLeft,
-} from '../../members/situations/bootstrap.ts';
-import {
-  correcting,
   renewing,
+  type Situation,
+  specCorrected,
+  standing,
   starting,
   stopping,
   waiting,
   well,
-} from '../../members/situations/ordered-set.ts';
-import {
-  claimMissing,
-  imageCorrected,
-  podFinished,
-  specCorrected,
-} from '../../members/situations/pod-repair.ts';
-import { owned, type Situation } from '../../members/world.ts';
-import { claimsInTheWay, noting } from './backup/restore.ts';
+} from '../../members/index.ts';
+import { owned } from '../../members/world.ts';
+import { claimsInTheWay } from './backup/restore.ts';
 import type { AppSaid } from './facts.ts';
 import type { AppSpec } from './resource.ts';
 import { appRules } from './rules.ts';
@@ -46,7 +44,13 @@ const planAs = (ordered: (situations: Situation<World>[]) => Situation<World>[])
     // A changed image is no decision of its own here, whatever the notes say.
     see: (world) => ({ ...world, template: { ...world.template, version: world.wantedVersion } }),
     runbook: [
-      ...[paused, badName, predecessorLeft, claimsInTheWay, dataFound, originDamaged, noting],
+      paused,
+      badName,
+      predecessorLeft,
+      claimsInTheWay,
+      dataFound,
+      originDamaged,
+      noting,
       ...standing([imageCorrected, specCorrected, claimMissing, podFinished]),
       ...standing(ordered([starting, stopping, correcting, waiting, renewing, wellForNow])),
     ],

@@ -6,7 +6,7 @@ import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
 import type { Connect } from './client/client.ts';
 import type { MemberFact } from './facts.ts';
-import { cassandraBy } from './index.ts';
+import { engine as cassandra } from './index.ts';
 import { cassandraSpec } from './resource.ts';
 import { cassandraLikeness } from './simulator/simulator.ts';
 import type { Command } from './steps/index.ts';
@@ -20,7 +20,11 @@ async function begin() {
     const member = likeness.connect(...at);
     return { ...member, look: async () => ({ ...(await member.look()), ...instead }) };
   };
-  const story = storyWith(cassandraBy(connect) as Engine, node, cassandraSpec.parse({ members: 3 }));
+  const story = storyWith(
+    cassandra.connectedTo(connect) as Engine,
+    node,
+    cassandraSpec.parse({ members: 3 }),
+  );
   const told: string[] = [];
   const until = (what: string, isSo: (plan: Plan) => boolean) =>
     story.until(what, (plan) => {

@@ -9,7 +9,7 @@ import { tellStories } from '../../members/testing/random-histories.ts';
 import { putSecrets, usersChanged } from '../../members/testing/users.ts';
 import { onlyTls } from '../../members/tls/modes.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { cassandraBy } from './index.ts';
+import { engine as cassandra } from './index.ts';
 import { app, type CassandraSpec, cassandraSpec } from './resource.ts';
 import { cassandraRules } from './rules.ts';
 import { cassandraLikeness } from './simulator/simulator.ts';
@@ -46,7 +46,7 @@ test('whatever happens, no confirmed write is lost, and the ring has the members
           node.running().every(({ settings }) => modeIn(settings) === (tls ? onlyTls : 0));
         const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);
         return {
-          engine: cassandraBy(likeness.connect) as Engine,
+          engine: cassandra.connectedTo(likeness.connect) as Engine,
           ...{ node, spec },
           violations: () => likeness.violations,
           // The last round of either way waits until applications have read of it.

@@ -8,7 +8,7 @@ import { notesAnnotation } from '../../members/state.ts';
 import { restoredFrom } from '../../members/testing/restored.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
-import { cassandraBy } from './index.ts';
+import { engine as cassandra } from './index.ts';
 import { cassandraResource, cassandraSpec } from './resource.ts';
 import { cassandraLikeness } from './simulator/simulator.ts';
 
@@ -17,7 +17,11 @@ async function begin() {
   const likeness = cassandraLikeness(() => node.disks());
   const node = simulatedNode('cassandra', likeness);
   const { kube } = node;
-  const story = storyWith(cassandraBy(likeness.connect) as Engine, node, cassandraSpec.parse({ members: 3 }));
+  const story = storyWith(
+    cassandra.connectedTo(likeness.connect) as Engine,
+    node,
+    cassandraSpec.parse({ members: 3 }),
+  );
   const annotations = () => kube.kept(resourceTypeOf(cassandraResource))[0]?.metadata.annotations ?? {};
   Object.assign(annotations(), restoredFrom);
   const claim = { name: 'backups', namespace: 'default', uid: 'uid-of-backups' };

@@ -4,7 +4,7 @@ import { resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { cassandraBy } from './index.ts';
+import { engine as cassandra } from './index.ts';
 import { cassandraSpec } from './resource.ts';
 import { cassandraLikeness } from './simulator/simulator.ts';
 
@@ -14,7 +14,7 @@ async function begun(members: number) {
   const likeness = cassandraLikeness(() => node.disks());
   const node = simulatedNode('cassandra', likeness);
   const spec = cassandraSpec.parse({ members, racks: racksOf('abc'), repairEvery: 0 });
-  const story = storyWith(cassandraBy(likeness.connect) as Engine, node, spec);
+  const story = storyWith(cassandra.connectedTo(likeness.connect) as Engine, node, spec);
   await story.settle();
   /** The number of each member, and the zone of its node. */
   const zones = () =>

@@ -6,7 +6,7 @@ import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
 import type { Connect } from './client/client.ts';
 import type { MemberFact } from './facts.ts';
-import { cassandraBy } from './index.ts';
+import { engine as cassandra } from './index.ts';
 import { cassandraSpec } from './resource.ts';
 import { cassandraLikeness } from './simulator/simulator.ts';
 
@@ -24,7 +24,7 @@ async function begin(spec: object, more: Partial<MemberFact> = {}) {
     const member = likeness.connect(...at);
     return { ...member, look: async () => ({ ...(await member.look()), ...more }) };
   };
-  const story = storyWith(cassandraBy(connect) as Engine, node, cassandraSpec.parse(spec));
+  const story = storyWith(cassandra.connectedTo(connect) as Engine, node, cassandraSpec.parse(spec));
   await story.settle();
   return { story, likeness };
 }

@@ -1,13 +1,13 @@
 import { passwordSecretName, withoutPassword } from '../../members/auth/password.ts';
-import { memberHost } from '../../members/names.ts';
-import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import { claimFor, memberHost, ownPaths, type Rules, type Template } from '../../members/index.ts';
+import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { agent } from './backup/agent.ts';
 import { configText } from './config.ts';
 import type { CassandraSaid } from './facts.ts';
 import { begin, dataFolder, ports, tlsFolder } from './pod/start.ts';
 import { app, type CassandraSpec, cassandraResource, mostMembers } from './resource.ts';
+import { cassandraState, type Notes } from './state.ts';
 
 /** The numbers of the members that it is to find. Where its own is among them, it begins the cluster. */
 export type Start =
@@ -19,6 +19,8 @@ export type Start =
 export const cassandraRules: Rules<CassandraSpec, CassandraSaid, Start> = {
   name: 'cassandra',
   resource: cassandraResource,
+  state: cassandraState,
+  membersInState: ({ places = {} }: Notes) => Object.keys(places),
   versions: () => versions.cassandra,
   firstNumber: 1,
   mostMembers,

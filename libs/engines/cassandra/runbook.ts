@@ -1,34 +1,29 @@
 import { neededOf } from '../../members/facts/serving.ts';
-import { standing } from '../../members/objects/ensure.ts';
-import { planBy } from '../../members/plan.ts';
 import {
-  badName,
-  dataFound,
-  notBegunWith,
-  originDamaged,
-  paused,
-  predecessorLeft,
-} from '../../members/situations/bootstrap.ts';
+  claimMissing,
+  forming,
+  imageCorrected,
+  opening,
+  planBy,
+  podFinished,
+  renewing,
+  type Situation,
+  specCorrected,
+  standing,
+  versionCorrected,
+  versionProven,
+  waiting,
+} from '../../members/index.ts';
+import { notBegunWith } from '../../members/situations/bootstrap.ts';
 import { certificateFirst } from '../../members/situations/certificates.ts';
 import { configCorrected, configTaken } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
-import { renewing, waiting } from '../../members/situations/ordered-set.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import {
-  claimMissing,
-  diskGone,
-  imageCorrected,
-  podFinished,
-  specCorrected,
-  versionCorrected,
-} from '../../members/situations/pod-repair.ts';
-import { forming, versionProven } from '../../members/situations/quorum.ts';
+import { diskGone } from '../../members/situations/pod-repair.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
-import { replacing } from '../../members/situations/restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
 import { announced } from '../../members/situations/tls.ts';
 import { statusOf } from '../../members/status/status.ts';
-import { type Situation, wantedNames } from '../../members/world.ts';
+import { wantedNames } from '../../members/world.ts';
 import type { CassandraSaid } from './facts.ts';
 import { survives, whyIrreplaceable } from './nodes.ts';
 import type { CassandraSpec } from './resource.ts';
@@ -51,26 +46,39 @@ import { numbersIn, ringOf, type World } from './topology.ts';
 /** How a cluster of Cassandra is operated. One member changes the ring at a time, and none does while another one is away. */
 
 const runbook: Situation<World>[] = [
-  ...[paused, badName, predecessorLeft, dataFound, replacing, notesDamaged, notesLost, notesOutdated()],
-  ...[
-    originDamaged,
-    groupsChanged('spec.racks'),
-    certificateFirst,
-    // Members join one at a time, and a backup is brought in when all have.
-    notBegunWith<World>(
-      () => 1,
-      ({ resource }) => (resource.origin ? { loading: true } : {}),
-    ),
-    passwordMissing,
-    versionCorrected,
-    imageCorrected,
-    specCorrected,
-    configCorrected,
-  ],
-  ...[diskGone, claimMissing, podFinished, guarding, forming, loaderLeft],
-  ...standing([returning, allLost, ringNoted, left, joinerHeldUp, placeTaken, correcting, joining, waiting]),
-  ...standing([passwordSet, configTaken, passwordChanging, usersChanged]),
+  ...opening(),
+  groupsChanged('spec.racks'),
+  certificateFirst,
+  // Members join one at a time, and a backup is brought in when all have.
+  notBegunWith<World>(
+    () => 1,
+    ({ resource }) => (resource.origin ? { loading: true } : {}),
+  ),
+  passwordMissing,
+  versionCorrected,
+  imageCorrected,
+  specCorrected,
+  configCorrected,
+  diskGone,
+  claimMissing,
+  podFinished,
+  guarding,
+  forming,
+  loaderLeft,
   ...standing([
+    returning,
+    allLost,
+    ringNoted,
+    left,
+    joinerHeldUp,
+    placeTaken,
+    correcting,
+    joining,
+    waiting,
+    passwordSet,
+    configTaken,
+    passwordChanging,
+    usersChanged,
     versionProven,
     placeGivenUp,
     growing,

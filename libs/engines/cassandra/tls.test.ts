@@ -4,14 +4,18 @@ import { simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { cassandraBy } from './index.ts';
+import { engine as cassandra } from './index.ts';
 import { cassandraSpec } from './resource.ts';
 import { cassandraLikeness } from './simulator/simulator.ts';
 
 async function storyOf(given: object) {
   const likeness = cassandraLikeness(() => node.disks());
   const node = simulatedNode('cassandra', likeness);
-  const story = storyWith(cassandraBy(likeness.connect) as Engine, node, cassandraSpec.parse(given));
+  const story = storyWith(
+    cassandra.connectedTo(likeness.connect) as Engine,
+    node,
+    cassandraSpec.parse(given),
+  );
   await story.settle();
   return { ...story, likeness };
 }

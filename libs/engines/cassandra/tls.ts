@@ -1,6 +1,6 @@
+import type { World } from '../../members/index.ts';
 import { turnTls } from '../../members/tls/certificates.ts';
 import { modeInTime, onlyTls, tlsIn } from '../../members/tls/modes.ts';
-import type { World } from '../../members/world.ts';
 import type { CassandraSaid } from './facts.ts';
 import { tlsFolder, tlsPair } from './pod/start.ts';
 import type { CassandraSpec } from './resource.ts';

@@ -1,13 +1,13 @@
-import { isKept, type PodFact } from '../../members/facts/facts.ts';
-import { memberNumber } from '../../members/names.ts';
+import { type World as AnyWorld, claimOf, isKept, memberNumber, type PodFact } from '../../members/index.ts';
 import { balanceOf, groupOf } from '../../members/spec/groups.ts';
-import { type World as AnyWorld, claimOf, wantedNames } from '../../members/world.ts';
+import { wantedNames } from '../../members/world.ts';
 import type { CassandraSaid, MemberFact } from './facts.ts';
 import type { CassandraSpec } from './resource.ts';
+import type { Notes } from './state.ts';
 
 /** The ring of all data, in which each member has a place; put together from what the members said. Pure. */
 
-export interface World extends AnyWorld<CassandraSpec, CassandraSaid> {
+export interface World extends AnyWorld<CassandraSpec, CassandraSaid, Notes> {
   ring: Ring;
 }
 
@@ -66,7 +66,7 @@ export function sentSoFar({ members }: Ring): string {
   return `: ${percent}% of ${Math.ceil(sum('bytes') / mebibyte)} MiB are sent`;
 }
 
-export function ringOf(world: AnyWorld<CassandraSpec, CassandraSaid>): Ring {
+export function ringOf(world: AnyWorld<CassandraSpec, CassandraSaid, Notes>): Ring {
   const { facts, pods, notes, template } = world;
   const members = pods.flatMap((pod): Member[] => {
     const said = facts.members[pod.name];

@@ -1,4 +1,4 @@
-import type { PodFact } from '../../members/facts/facts.ts';
+import type { PodFact } from '../../members/index.ts';
 import type { Cause } from '../../members/status/degraded.ts';
 import { hasHiddenQuota, mostInUse, notShrunk, safeFrom } from './database.ts';
 import type { World } from './world.ts';

@@ -1,4 +1,4 @@
-import type { Facts, PodFact } from '../../members/facts/facts.ts';
+import type { Facts, PodFact } from '../../members/index.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { Behind } from '../../reconciler/lag.ts';
 import type { EtcdAlarm, EtcdMember } from './client/messages.ts';

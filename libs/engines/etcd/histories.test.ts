@@ -15,7 +15,7 @@ import { toEtcdError } from './client/errors.ts';
 import type { EtcdMember } from './client/messages.ts';
 import { isFragmented, mayDefragment, mostInUse } from './database.ts';
 import type { EtcdFacts } from './facts.ts';
-import { etcdBy } from './index.ts';
+import { engine as etcd } from './index.ts';
 import { type EtcdSpec, etcdResourceType, etcdSpec } from './resource.ts';
 import { etcdRules } from './rules.ts';
 import { type EtcdLikeness, etcdLikeness } from './simulator/simulator.ts';
@@ -194,7 +194,7 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
     const truth: Truth = { node, likeness, isOutdated: false, ending: [] };
     const broken: string[] = [];
     const earlierNotes: string[] = [];
-    const engine = etcdBy(refusing(likeness.connect)) as Engine;
+    const engine = etcd.connectedTo(refusing(likeness.connect)) as Engine;
     const steps = Object.entries(engine.steps).map(([step, action]) => [
       step,
       judged(step, action, truth, broken),

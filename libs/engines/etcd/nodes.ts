@@ -1,7 +1,7 @@
+import type { Decided } from '../../members/index.ts';
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
-import type { Decided } from '../../members/world.ts';
 import { removal } from './situations/members.ts';
 import { moveLeader } from './steps/plan.ts';
 import { quorumOf } from './topology.ts';

@@ -1,4 +1,4 @@
-import { isKept } from '../../members/facts/facts.ts';
+import { isKept } from '../../members/index.ts';
 import { type Renewal, renewalOf } from '../../members/situations/rolling-update.ts';
 import type { Member, PodMember } from './topology.ts';
 import type { QuorateWorld } from './world.ts';

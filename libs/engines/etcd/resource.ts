@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import type { ResourceType } from '../../kube/object.ts';
-import { clusterBackup } from '../../members/backup/spec.ts';
-import { keepAfterDelete, paused, preset, replaceAfter, repository } from '../../members/spec/fields.ts';
-import { passedOn, podSpec, variables } from '../../members/spec/pod.ts';
+import { clusterBackup, podSpec, preset } from '../../members/index.ts';
+import { keepAfterDelete, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
+import { passedOn, variables } from '../../members/spec/pod.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { memberStatus } from '../../members/status/status.ts';
 import { tls } from '../../members/tls/certificates.ts';

@@ -1,15 +1,17 @@
-import type { Rules, Template } from '../../members/rules.ts';
+import type { Rules, Template } from '../../members/index.ts';
 import { versions } from '../versions.ts';
 import type { MemberFact } from './facts.ts';
 import { clientPort, nameFromPeerUrls, peerPort } from './names.ts';
 import { process, type Start } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { type EtcdSpec, etcdResource, mostMembers } from './resource.ts';
+import { etcdState } from './state.ts';
 
 /** What has to be known of etcd to make its members. */
 export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   name: 'etcd',
   resource: etcdResource,
+  state: etcdState,
   versions: () => versions.etcd,
   firstNumber: 1,
   mostMembers,

@@ -1,5 +1,5 @@
+import { planBy } from '../../members/index.ts';
 import { withStanding } from '../../members/objects/ensure.ts';
-import { planBy } from '../../members/plan.ts';
 import { alarmCauses } from './alarms.ts';
 import { withWayToFull } from './database.ts';
 import type { MemberFact } from './facts.ts';

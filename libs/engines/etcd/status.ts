@@ -1,7 +1,7 @@
+import type { Decided } from '../../members/index.ts';
 import { clientServiceName } from '../../members/names.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { specApplied } from '../../members/status/spec-applied.ts';
-import type { Decided } from '../../members/world.ts';
 import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
 import { authenticationOn } from './alarms.ts';
 import { clientPort } from './names.ts';

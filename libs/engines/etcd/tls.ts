@@ -1,4 +1,4 @@
-import type { PodFact } from '../../members/facts/facts.ts';
+import type { PodFact } from '../../members/index.ts';
 import { hasBegun } from '../../members/state.ts';
 import {
   type CertificateFiles,

@@ -1,5 +1,6 @@
-import { type ClaimFact, isBeforeChange, isKept, type PodFact } from '../../members/facts/facts.ts';
-import { addressOf, memberNumber } from '../../members/names.ts';
+import { type ClaimFact, isBeforeChange } from '../../members/facts/facts.ts';
+import { isKept, memberNumber, type PodFact } from '../../members/index.ts';
+import { addressOf } from '../../members/names.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { owned } from '../../members/world.ts';
 import type { EtcdMember } from './client/messages.ts';

@@ -1,9 +1,10 @@
-import type { Situation as AnySituation, World as AnyWorld } from '../../members/world.ts';
+import type { Situation as AnySituation, World as AnyWorld } from '../../members/index.ts';
 import type { MemberFact } from './facts.ts';
 import type { EtcdSpec } from './resource.ts';
+import type { Notes } from './state.ts';
 import type { Membership } from './topology.ts';
 
-export interface World extends AnyWorld<EtcdSpec, MemberFact> {
+export interface World extends AnyWorld<EtcdSpec, MemberFact, Notes> {
   /** As a quorum vouches for it; `undefined` without one. */
   membership: Membership | undefined;
 }

@@ -6,7 +6,7 @@ import { badName } from '../../members/situations/bootstrap.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { World } from '../../members/world.ts';
 import type { Engine, StepAction } from '../../reconciler/contract.ts';
-import { kafkaBy } from './index.ts';
+import { engine as kafka } from './index.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import { externalAddress } from './simulator/listeners.ts';
@@ -15,7 +15,7 @@ import { kafkaLikeness } from './simulator/simulator.ts';
 async function storyOf(given: object) {
   const likeness = kafkaLikeness(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const engine = kafkaBy(likeness.connect) as Engine;
+  const engine = kafka.connectedTo(likeness.connect) as Engine;
   /** Steps that Kubernetes refuses, and to what. */
   const refused = new Set<string>();
   const judged = (name: string): StepAction => {

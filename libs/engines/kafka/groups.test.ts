@@ -4,14 +4,14 @@ import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { kafkaBy } from './index.ts';
+import { engine as kafka } from './index.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaLikeness } from './simulator/simulator.ts';
 
 async function begun(spec: object) {
   const likeness = kafkaLikeness(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const story = storyWith(kafkaBy(likeness.connect) as Engine, node, kafkaSpec.parse(spec));
+  const story = storyWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(spec));
   await story.settle();
   const groups = () =>
     story

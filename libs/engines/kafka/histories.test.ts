@@ -9,7 +9,7 @@ import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { tellStories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine, StepAction } from '../../reconciler/contract.ts';
-import { kafkaBy } from './index.ts';
+import { engine as kafka } from './index.ts';
 import { type KafkaSpec, kafkaResource, kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import { externalAddress, isBroker } from './simulator/listeners.ts';
@@ -89,7 +89,7 @@ test('whatever happens, no confirmed message is lost, no partition stops for a r
           const [resource] = node.kube.kept(resourceTypeOf(kafkaResource));
           return (resource?.['spec'] as typeof spec | undefined)?.members ?? 0;
         };
-        const engine = kafkaBy(likeness.connect) as Engine;
+        const engine = kafka.connectedTo(likeness.connect) as Engine;
         /** Quorate itself never takes a member away without which a partition would take no messages. */
         const judged =
           (step: StepAction | undefined): StepAction =>

@@ -1,14 +1,12 @@
 import { type AskLoader, askLoader, observeLoaders } from '../../members/backup/observe.ts';
-import { engineFor } from '../../members/define-engine.ts';
-import { answer } from '../../members/facts/observe.ts';
-import { aheadOf } from '../../members/simulator/forecast.ts';
-import type { Engine, ObserveContext } from '../../reconciler/contract.ts';
+import { answer, defineEngine, memberClient } from '../../members/runtime.ts';
+import type { ObserveContext } from '../../reconciler/contract.ts';
 import { copying } from './backup/index.ts';
 import { type Connect, connectKafka } from './client/client.ts';
 import { example } from './example.ts';
 import type { KafkaFacts } from './facts.ts';
 import { planner } from './planner.ts';
-import { type KafkaSpec, kafkaSpec } from './resource.ts';
+import { kafkaSpec } from './resource.ts';
 import { kafkaRules } from './rules.ts';
 import { kafkaLikeness } from './simulator/simulator.ts';
 import { kafkaSteps } from './steps/index.ts';
@@ -40,20 +38,22 @@ async function observeMore(
   };
 }
 
-/** The engine on members that are reached this way; in simulated worlds they are a likeness of Kafka. */
-export const kafkaBy = (connect: Connect, ask?: AskLoader): Engine<KafkaSpec, KafkaFacts> => ({
-  ...engineFor(planner, kafkaRules, {
-    ...{ connect, hasPassword: true, steps: kafkaSteps },
-    observeMore: (...given) => observeMore(...given, ask),
-  }),
-  simulate: (observed) =>
-    aheadOf(observed, () => {
-      const { topics, access } = observed.facts;
-      const there = { topics: topics?.ok ? topics.value : {}, ...(access?.ok && { users: access.value }) };
-      const likeness = kafkaLikeness(undefined, there);
-      return { engine: kafkaBy(likeness.connect), likeness };
+/** Kafka. runbook.ts says how it is operated. */
+export const engine = defineEngine({
+  planner,
+  rules: kafkaRules,
+  client: memberClient(connectKafka),
+  credentials: 'password',
+  async observe(context, { observeMembers, connect, isSimulated }): Promise<KafkaFacts> {
+    const facts = await observeMembers();
+    return { ...facts, ...(await observeMore(facts, context, connect, isSimulated ? undefined : askLoader)) };
+  },
+  steps: kafkaSteps,
+  simulator: ({ facts: { topics, access } }) =>
+    kafkaLikeness(undefined, {
+      topics: topics?.ok ? topics.value : {},
+      ...(access?.ok && { users: access.value }),
     }),
+  copying,
+  example,
 });
-
-/** Kafka. To learn how it is operated, read runbook.ts and the files of `situations/`. */
-export const engine = { ...kafkaBy(connectKafka, askLoader), copying, example };

@@ -6,7 +6,7 @@ import { formatOrigin, originAnnotation } from '../../members/backup/origin.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { kafkaBy } from './index.ts';
+import { engine as kafka } from './index.ts';
 import { kafkaResource, kafkaSpec } from './resource.ts';
 import { kafkaLikeness } from './simulator/simulator.ts';
 
@@ -18,7 +18,11 @@ const origin = formatOrigin({
 test('no client is led to a restored cluster before all of its backup is there, whatever becomes of the pod that brings it', async () => {
   const likeness = kafkaLikeness(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const { until, settle, pods } = storyWith(kafkaBy(likeness.connect) as Engine, node, kafkaSpec.parse({}));
+  const { until, settle, pods } = storyWith(
+    kafka.connectedTo(likeness.connect) as Engine,
+    node,
+    kafkaSpec.parse({}),
+  );
   for (const { metadata } of node.kube.kept(resourceTypeOf(kafkaResource)))
     metadata.annotations = { [originAnnotation]: origin };
   const loader = () => pods().find(({ metadata }) => metadata.name.includes('-load-'));

@@ -1,4 +1,4 @@
-import { plannerFor } from '../../members/planner.ts';
+import { plannerFor } from '../../members/index.ts';
 import { margin } from './fault-tolerance.ts';
 import { kafkaRules } from './rules.ts';
 import { plan } from './runbook.ts';

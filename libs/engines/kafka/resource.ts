@@ -1,18 +1,8 @@
 import { z } from 'zod';
-import { clusterBackup } from '../../members/backup/spec.ts';
+import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
 import { duration } from '../../members/spec/duration.ts';
 import { checkExternalAccess, externalAccess } from '../../members/spec/external-access.ts';
-import {
-  password,
-  paused,
-  preset,
-  quantity,
-  replaceAfter,
-  repository,
-  storage,
-} from '../../members/spec/fields.ts';
-import { podSpec } from '../../members/spec/pod.ts';
-import { ownKind } from '../../members/spec/resource.ts';
+import { password, paused, quantity, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';

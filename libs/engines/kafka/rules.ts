@@ -1,10 +1,15 @@
 import { createHash } from 'node:crypto';
-import { majorityOf } from '../../members/facts/serving.ts';
-import { memberHost } from '../../members/names.ts';
+import {
+  claimFor,
+  majorityOf,
+  memberHost,
+  ownPaths,
+  type Rules,
+  type Template,
+} from '../../members/index.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
-import type { Groups, MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
+import type { Groups, MemberProcess, NewMember } from '../../members/rules.ts';
 import { withoutVoters } from '../../members/scripts/voters.ts';
-import { claimFor, ownPaths } from '../../members/spec/fields.ts';
 import type { PodSpec } from '../../members/spec/pod.ts';
 import { versions } from '../versions.ts';
 import { configText } from './config.ts';
@@ -12,6 +17,7 @@ import type { KafkaSaid } from './facts.ts';
 import { beginWith, dataFolder, externalPort, ports, tlsFolder, tlsPorts } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { groups, type KafkaSpec, kafkaResource, mostMembers } from './resource.ts';
+import { kafkaState } from './state.ts';
 import { listeningWith, portsOf } from './tls.ts';
 import { app } from './users.ts';
 import { usersOption, usersPort } from './users-listener.ts';
@@ -24,6 +30,7 @@ export type Start = number[];
 export const kafkaRules: Rules<KafkaSpec, KafkaSaid, Start> = {
   name: 'kafka',
   resource: kafkaResource,
+  state: kafkaState,
   versions: () => versions.kafka,
   firstNumber: 1,
   mostMembers,

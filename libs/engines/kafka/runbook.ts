@@ -1,35 +1,29 @@
-import { majorityOf, servesIn } from '../../members/facts/serving.ts';
-import { type Least, withStanding } from '../../members/objects/ensure.ts';
-import { planBy } from '../../members/plan.ts';
-import { toldWhoVotes } from '../../members/scripts/voters.ts';
+import { servesIn } from '../../members/facts/serving.ts';
 import {
-  badName,
-  dataFound,
-  notBegunWith,
-  originDamaged,
-  paused,
-  predecessorLeft,
-} from '../../members/situations/bootstrap.ts';
+  claimMissing,
+  imageCorrected,
+  majorityOf,
+  opening,
+  planBy,
+  podFinished,
+  type Situation,
+  specCorrected,
+  versionCorrected,
+  versionProven,
+  waiting,
+} from '../../members/index.ts';
+import { type Least, withStanding } from '../../members/objects/ensure.ts';
+import { toldWhoVotes } from '../../members/scripts/voters.ts';
+import { notBegunWith } from '../../members/situations/bootstrap.ts';
 import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
 import { configCorrected, configTaken } from '../../members/situations/config.ts';
 import { groupsChanged } from '../../members/situations/groups.ts';
-import { waiting } from '../../members/situations/ordered-set.ts';
 import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
-import {
-  claimMissing,
-  diskGone,
-  imageCorrected,
-  podFinished,
-  specCorrected,
-  versionCorrected,
-} from '../../members/situations/pod-repair.ts';
-import { formingWith, versionProven } from '../../members/situations/quorum.ts';
+import { diskGone } from '../../members/situations/pod-repair.ts';
+import { formingWith } from '../../members/situations/quorum.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
-import { replacing } from '../../members/situations/restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
 import { announced } from '../../members/situations/tls.ts';
 import { type Health, statusOf } from '../../members/status/status.ts';
-import type { Situation } from '../../members/world.ts';
 import type { KafkaSaid } from './facts.ts';
 import { survives, whyIrreplaceable } from './nodes.ts';
 import { groups, type KafkaSpec } from './resource.ts';
@@ -99,25 +93,22 @@ const standing = (situations: Situation<World>[]): Situation<World>[] =>
   }));
 
 const runbook: Situation<World>[] = [
-  ...[paused, badName, predecessorLeft, dataFound, replacing, notesDamaged, notesLost, notesOutdated()],
-  ...[
-    originDamaged,
-    groupsChanged('spec.controllers'),
-    certificateFirst,
-    memberStrange,
-    notBegun,
-    passwordMissing,
-    versionCorrected,
-    imageCorrected,
-    specCorrected,
-    configCorrected,
-    diskGone,
-    claimMissing,
-    podFinished,
-    loaderLeft,
-    loadingInto(brokersIn),
-    formingWith(foundersOf),
-  ],
+  ...opening(),
+  groupsChanged('spec.controllers'),
+  certificateFirst,
+  memberStrange,
+  notBegun,
+  passwordMissing,
+  versionCorrected,
+  imageCorrected,
+  specCorrected,
+  configCorrected,
+  diskGone,
+  claimMissing,
+  podFinished,
+  loaderLeft,
+  loadingInto(brokersIn),
+  formingWith(foundersOf),
   ...standing([
     returning,
     metadataVersionMissing,
@@ -125,12 +116,22 @@ const runbook: Situation<World>[] = [
     correcting,
     certificateOverdue(rolling),
     waiting,
-  ]),
-  // What takes hours, such as moving copies, keeps no user in or out.
-  ...standing([versionProven, brokersGone, electing, votersNoted, passwordSet, usersChanged, rightsChanged]),
-  ...standing([voterGone, growing, voting, movesCancelled, rateChanged, throttleEnded]),
-  ...standing([unlessPaused(restoringCopies), partitionsLost]),
-  ...standing([
+    // What takes hours, such as moving copies, keeps no user in or out.
+    versionProven,
+    brokersGone,
+    electing,
+    votersNoted,
+    passwordSet,
+    usersChanged,
+    rightsChanged,
+    voterGone,
+    growing,
+    voting,
+    movesCancelled,
+    rateChanged,
+    throttleEnded,
+    unlessPaused(restoringCopies),
+    partitionsLost,
     unlessPaused(leaving),
     voteTaken,
     configTaken,
@@ -140,9 +141,18 @@ const runbook: Situation<World>[] = [
     rolling,
     spreading,
     featuresNoted,
+    featuresRaised,
+    topicsChanged,
+    versionRefused,
+    copiesBehind,
+    usersUnread,
+    announced,
+    restoringCopies,
+    leaving,
+    movesPaused,
+    settingsNoted,
+    well,
   ]),
-  ...standing([featuresRaised, topicsChanged, versionRefused, copiesBehind, usersUnread]),
-  ...standing([announced, restoringCopies, leaving, movesPaused, settingsNoted, well]),
 ];
 
 /** Decides what to do for a cluster of Kafka. Pure. */

@@ -7,14 +7,14 @@ import { renewals } from '../../members/testing/certificate-renewal.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
 import type { Engine, Plan } from '../../reconciler/contract.ts';
-import { kafkaBy } from './index.ts';
+import { engine as kafka } from './index.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaLikeness } from './simulator/simulator.ts';
 
 async function storyOf(given: object) {
   const likeness = kafkaLikeness(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const story = storyWith(kafkaBy(likeness.connect) as Engine, node, kafkaSpec.parse(given));
+  const story = storyWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(given));
   await story.settle();
   return { ...story, likeness };
 }

@@ -1,8 +1,7 @@
-import type { Template } from '../../members/rules.ts';
+import type { Template, World } from '../../members/index.ts';
 import { hasBegun } from '../../members/state.ts';
 import type { MemberTls } from '../../members/tls/certificates.ts';
 import { modeOf, modesOf, onlyTls, withTlsMode } from '../../members/tls/modes.ts';
-import type { World } from '../../members/world.ts';
 import type { KafkaSaid } from './facts.ts';
 import { externalPort, ports, tlsFolder, tlsPair, tlsPorts } from './pod/start.ts';
 import { groups, type KafkaSpec } from './resource.ts';

@@ -1,15 +1,21 @@
-import { isKept, type PodFact } from '../../members/facts/facts.ts';
-import { memberName, memberNumber } from '../../members/names.ts';
+import {
+  type World as AnyWorld,
+  claimOf,
+  isKept,
+  memberName,
+  memberNumber,
+  type PodFact,
+} from '../../members/index.ts';
 import { groupOf } from '../../members/spec/groups.ts';
 import { compareVersions, minorOf } from '../../members/spec/versions.ts';
-import { type Notes, seedNumbers } from '../../members/state.ts';
-import { type World as AnyWorld, claimOf } from '../../members/world.ts';
+import { seedNumbers } from '../../members/state.ts';
 import { isCurrent, type KafkaFacts, type KafkaSaid, type OverviewFact } from './facts.ts';
 import { groups, type KafkaSpec } from './resource.ts';
+import type { Notes } from './state.ts';
 
 /** What all members are together, by the word of their leader. Pure. */
 
-export interface World extends AnyWorld<KafkaSpec, KafkaSaid> {
+export interface World extends AnyWorld<KafkaSpec, KafkaSaid, Notes> {
   facts: KafkaFacts;
   /** `undefined` where nobody leads the controllers, or nobody who answers; or where no broker does. */
   overview: Overview | undefined;
@@ -49,7 +55,7 @@ export function overviewOf(facts: KafkaFacts, pods: PodFact[]): Overview | undef
 }
 
 /** Whether members can go on with their data in the wanted version. */
-export const isReadable = ({ notes, wantedVersion }: AnyWorld): boolean =>
+export const isReadable = ({ notes, wantedVersion }: Pick<World, 'notes' | 'wantedVersion'>): boolean =>
   notes?.features === undefined || compareVersions(minorOf(wantedVersion), notes.features) >= 0;
 
 export const numberIn = ({ cluster }: Pick<AnyWorld, 'cluster'>, { name }: { name: string }): number =>

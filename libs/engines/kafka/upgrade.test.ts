@@ -3,14 +3,18 @@ import { test } from 'node:test';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { kafkaBy } from './index.ts';
+import { engine as kafka } from './index.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaLikeness } from './simulator/simulator.ts';
 
 async function upgrade(loseAt: 'before' | 'meanwhile') {
   const likeness = kafkaLikeness(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const story = storyWith(kafkaBy(likeness.connect) as Engine, node, kafkaSpec.parse({ version: '4.4.0' }));
+  const story = storyWith(
+    kafka.connectedTo(likeness.connect) as Engine,
+    node,
+    kafkaSpec.parse({ version: '4.4.0' }),
+  );
   await story.settle();
   if (loseAt === 'before') likeness.loseMetadataVersion();
   story.edit({ version: '4.4.1' });

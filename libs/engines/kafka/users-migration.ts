@@ -1,7 +1,6 @@
 import { withoutPassword } from '../../members/auth/password.ts';
-import type { Template } from '../../members/rules.ts';
+import type { World as AnyWorld, Template } from '../../members/index.ts';
 import { isKnown } from '../../members/tls/modes.ts';
-import type { World as AnyWorld } from '../../members/world.ts';
 import { digest } from '../../reconciler/digest.ts';
 import type { KafkaFacts, KafkaSaid } from './facts.ts';
 import { tlsPorts } from './pod/start.ts';

@@ -10,7 +10,7 @@ import { simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { aclOf, rightOf } from './client/users.ts';
-import { kafkaBy } from './index.ts';
+import { engine } from './index.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaLikeness } from './simulator/simulator.ts';
 import { usersUnread } from './situations/users.ts';
@@ -20,7 +20,7 @@ import { rightsChange } from './users.ts';
 function storyOf(given: object) {
   const likeness = kafkaLikeness(() => node.disks());
   const node = simulatedNode('kafka', likeness);
-  const story = storyWith(kafkaBy(likeness.connect) as Engine, node, kafkaSpec.parse(given));
+  const story = storyWith(engine.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(given));
   const put = (password: string) =>
     node.kube.put(resourceTypes.secret, {
       ...{ apiVersion: 'v1', kind: 'Secret', metadata: { namespace: 'default', name: 'of-shop' } },

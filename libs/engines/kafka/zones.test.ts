@@ -5,7 +5,7 @@ import { type Process, simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { type Partition, partitionsFact } from './facts.ts';
-import { kafkaBy } from './index.ts';
+import { engine as kafka } from './index.ts';
 import { nextMoves } from './reassignment.ts';
 import { kafkaSpec } from './resource.ts';
 import { kafkaLikeness } from './simulator/simulator.ts';
@@ -25,7 +25,7 @@ for (const [labels, zone] of [
       isReady: (process) => isTold(process) && likeness.isReady(process),
     });
     node.machines.add('node', Object.values(labels)[0]);
-    const story = storyWith(kafkaBy(likeness.connect) as Engine, node, kafkaSpec.parse({}));
+    const story = storyWith(kafka.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse({}));
     await story.settle();
     assert.deepEqual(
       zones().map(([, told]) => told),

@@ -5,7 +5,7 @@ import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { type Stories, type Story, tellStories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { mongodbBy } from './index.ts';
+import { engine as mongodb } from './index.ts';
 import { type MongodbSpec, mongodbSpec } from './resource.ts';
 import { mongodbRules } from './rules.ts';
 import { type MongodbLikeness, mongodbLikeness } from './simulator/simulator.ts';
@@ -35,7 +35,7 @@ const stories: Stories<MongodbSpec, Story<MongodbSpec> & { likeness: MongodbLike
     putSecrets(node.kube);
     const isRunning = runsAsAsked(mongodbRules, node);
     return {
-      ...{ engine: mongodbBy(likeness.connect) as Engine, node, spec, likeness },
+      ...{ engine: mongodb.connectedTo(likeness.connect) as Engine, node, spec, likeness },
       violations: likeness.violations,
       isAtGoal: (wanted) =>
         isRunning(wanted) &&

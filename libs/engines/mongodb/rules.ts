@@ -1,8 +1,13 @@
 import { passwordSecretName } from '../../members/auth/password.ts';
-import { majorityOf } from '../../members/facts/serving.ts';
-import { memberHost } from '../../members/names.ts';
-import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import {
+  claimFor,
+  majorityOf,
+  memberHost,
+  ownPaths,
+  type Rules,
+  type Template,
+} from '../../members/index.ts';
+import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { configText, layoutFlags, withSetting } from './config.ts';
 import type { MongodbSaid } from './facts.ts';

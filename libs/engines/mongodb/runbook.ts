@@ -1,29 +1,24 @@
-import { standing } from '../../members/objects/ensure.ts';
-import { planBy } from '../../members/plan.ts';
-import { toldWhoVotes } from '../../members/scripts/voters.ts';
-import {
-  badName,
-  dataFound,
-  originDamaged,
-  paused,
-  predecessorLeft,
-} from '../../members/situations/bootstrap.ts';
-import { certificateFirst } from '../../members/situations/certificates.ts';
-import { configCorrected, configTaken } from '../../members/situations/config.ts';
-import { waiting } from '../../members/situations/ordered-set.ts';
-import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import {
   claimMissing,
+  correctingDown,
   imageCorrected,
+  opening,
+  planBy,
   podFinished,
+  returning,
+  type Situation,
   specCorrected,
+  standing,
   versionCorrected,
-} from '../../members/situations/pod-repair.ts';
-import { correctingDown, returning, versionProven } from '../../members/situations/quorum.ts';
-import { replacing } from '../../members/situations/restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+  versionProven,
+  waiting,
+} from '../../members/index.ts';
+import { toldWhoVotes } from '../../members/scripts/voters.ts';
+import { certificateFirst } from '../../members/situations/certificates.ts';
+import { configCorrected, configTaken } from '../../members/situations/config.ts';
+import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
+import { notesOutdated } from '../../members/situations/state.ts';
 import { accessChanged } from '../../members/situations/users.ts';
-import type { Situation } from '../../members/world.ts';
 import type { MongodbSaid } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
 import type { MongodbSpec } from './resource.ts';
@@ -85,24 +80,34 @@ const usersChanged = accessChanged<World>(({ primary }) => {
 });
 
 const runbook: Situation<World>[] = [
-  ...[paused, badName, predecessorLeft, dataFound, replacing, notesDamaged, notesLost],
-  notesOutdated<World>(({ set }) =>
-    namesIn(set).length > 1 ? `its members are ${namesIn(set).join(', ')}` : undefined,
-  ),
-  ...[
-    originDamaged,
-    certificateFirst,
-    notBegun,
-    passwordMissing,
-    versionOfFirstCorrected,
-    imageCorrected,
-    specCorrected,
-    configCorrected,
-  ],
-  ...[claimOfNewcomerMissing, podFinished, allApart, forming],
-  ...standing([returning, majorityLost, electing, memberGone, passwordSet, correctingDown, versionProven]),
-  ...standing([votersNoted, switchover]),
+  ...opening({
+    instead: {
+      notesOutdated: notesOutdated<World>(({ set }) =>
+        namesIn(set).length > 1 ? `its members are ${namesIn(set).join(', ')}` : undefined,
+      ),
+    },
+  }),
+  certificateFirst,
+  notBegun,
+  passwordMissing,
+  versionOfFirstCorrected,
+  imageCorrected,
+  specCorrected,
+  configCorrected,
+  claimOfNewcomerMissing,
+  podFinished,
+  allApart,
+  forming,
   ...standing([
+    returning,
+    majorityLost,
+    electing,
+    memberGone,
+    passwordSet,
+    correctingDown,
+    versionProven,
+    votersNoted,
+    switchover,
     voting,
     staleReplaced,
     leaving,
@@ -112,8 +117,12 @@ const runbook: Situation<World>[] = [
     configTaken,
     passwordChanging,
     usersChanged,
+    rolling,
+    featuresBetween,
+    featuresChanged,
+    versionRefused,
+    well,
   ]),
-  ...standing([rolling, featuresBetween, featuresChanged, versionRefused, well]),
 ];
 
 /** Decides what to do for a replica set. Pure. */

@@ -1,7 +1,7 @@
 import { servesIn } from '../../members/facts/serving.ts';
+import type { Decided } from '../../members/index.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
-import type { Decided } from '../../members/world.ts';
 import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { namesIn, type World } from './topology.ts';
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { mongodbBy } from './index.ts';
+import { engine as mongodb } from './index.ts';
 import { mongodbSpec } from './resource.ts';
 import { mongodbLikeness } from './simulator/simulator.ts';
 
@@ -11,7 +11,11 @@ import { mongodbLikeness } from './simulator/simulator.ts';
 async function gracePeriodMs(tls: object) {
   const likeness = mongodbLikeness(() => node.disks());
   const node = simulatedNode('mongodb', likeness);
-  const { until, edit } = storyWith(mongodbBy(likeness.connect) as Engine, node, mongodbSpec.parse({}));
+  const { until, edit } = storyWith(
+    mongodb.connectedTo(likeness.connect) as Engine,
+    node,
+    mongodbSpec.parse({}),
+  );
   await until('all is well', ({ reason }) => reason === 'Healthy');
   edit({ tls });
   await until('applications are told', ({ steps }) => steps.some(({ step }) => step === 'applyBinding'));

@@ -1,6 +1,6 @@
+import type { World } from '../../members/index.ts';
 import { type MemberTls, memberTls, turnTls } from '../../members/tls/certificates.ts';
 import { isKnown, onlyTls } from '../../members/tls/modes.ts';
-import type { World } from '../../members/world.ts';
 import { settingsIn, withSetting } from './config.ts';
 import type { MongodbSaid } from './facts.ts';
 import { tlsFolder, tlsPair } from './pod/start.ts';

@@ -1,21 +1,18 @@
-import { type ClaimFact, isKept, type PodFact } from '../../members/facts/facts.ts';
 import { servesIn } from '../../members/facts/serving.ts';
-import { memberName, memberNumber } from '../../members/names.ts';
+import {
+  type Member as AnyMember,
+  type World as AnyWorld,
+  isKept,
+  membersOf,
+  type PodFact,
+} from '../../members/index.ts';
 import { minorOf } from '../../members/spec/versions.ts';
-import { type World as AnyWorld, claimOf, podOf } from '../../members/world.ts';
 import { canRun, isNewer, type MemberFact, type MongodbSaid, type SetFact } from './facts.ts';
 import type { MongodbSpec } from './resource.ts';
 
 /** The replica set, put together from what all members said. Pure. */
 
-export interface Member {
-  name: string;
-  number: number;
-  pod: PodFact | undefined;
-  claim: ClaimFact | undefined;
-  /** `undefined` where it does not answer. */
-  said: MemberFact | undefined;
-}
+export type Member = AnyMember<MemberFact>;
 
 /** One that answers. */
 export type Living = Member & { pod: PodFact; said: MemberFact };
@@ -34,18 +31,8 @@ export interface World extends AnyWorld<MongodbSpec, MongodbSaid> {
 }
 
 export function see(world: AnyWorld<MongodbSpec, MongodbSaid>): World {
-  const { facts, cluster, pods, claims, template, wantedVersion } = world;
-  const numbers = [...pods, ...claims].flatMap(({ name }) => memberNumber(cluster.name, name) ?? []);
-  const members = [...new Set(numbers)]
-    .sort((a, b) => a - b)
-    .map((number): Member => {
-      const name = memberName(cluster.name, number);
-      const answer = facts.members[name];
-      return {
-        ...{ name, number, pod: podOf(world, number), claim: claimOf(world, number) },
-        said: answer?.ok ? answer.value : undefined,
-      };
-    });
+  const { template, wantedVersion } = world;
+  const members = membersOf(world);
   // One that was cut off may still think that it leads.
   const known = members.filter(isLiving).sort((a, b) => newestFirst(a.said.set, b.said.set));
   const primary = known.find(({ said }) => said.state === 'primary');

@@ -7,7 +7,7 @@ import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { literalOf } from './client/set-variables.ts';
 import { changeBetween, serverLines, settingsText } from './config.ts';
-import { mysqlBy } from './index.ts';
+import { engine as mysql } from './index.ts';
 import { mysqlLikeness } from './simulator/simulator.ts';
 
 test('of a file, only what is for the server counts, however it is written', () => {
@@ -39,7 +39,7 @@ test('values become what a statement takes', () => {
 function begin(spec: object = {}) {
   const likeness = mysqlLikeness();
   const node = simulatedNode('mysql', likeness);
-  const story = storyWith(mysqlBy(likeness.connect) as Engine, node, {
+  const story = storyWith(mysql.connectedTo(likeness.connect) as Engine, node, {
     config: { name: 'settings' },
     ...spec,
   });

@@ -7,7 +7,7 @@ import { key } from '../../members/testing/faults.ts';
 import { type Stories, tellStories } from '../../members/testing/random-histories.ts';
 import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { mysqlBy } from './index.ts';
+import { engine as mysql } from './index.ts';
 import { type MysqlSpec, mysqlSpec } from './resource.ts';
 import { mysqlRules, roles } from './rules.ts';
 import { mysqlLikeness } from './simulator/simulator.ts';
@@ -47,7 +47,7 @@ const stories: Stories<MysqlSpec> = {
         metadata: { namespace: key.namespace, name: `settings-${number}` },
       });
     const isRunning = runsAsAsked(mysqlRules, node);
-    const engine = mysqlBy(likeness.connect) as Engine;
+    const engine = mysql.connectedTo(likeness.connect) as Engine;
     const broken: string[] = [];
     const plan: Engine['plan'] = (...given) => {
       const planned = engine.plan(...given);

@@ -1,6 +1,6 @@
+import type { Situation } from '../../members/index.ts';
 import { type WhyIrreplaceable, whyNoMajority } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
-import type { Situation } from '../../members/world.ts';
 import { heirOf } from './situations/rolling-update.ts';
 import { handOver } from './steps/plan.ts';
 import type { World } from './topology.ts';

@@ -1,29 +1,23 @@
-import { standing } from '../../members/objects/ensure.ts';
-import { giveRole, takeRole } from '../../members/objects/role-labels.ts';
-import { planBy } from '../../members/plan.ts';
-import {
-  allLost,
-  badName,
-  dataFound,
-  originDamaged,
-  paused,
-  predecessorLeft,
-  runByAnother,
-} from '../../members/situations/bootstrap.ts';
-import { configCorrected } from '../../members/situations/config.ts';
-import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import {
   claimMissing,
+  correctingDown,
+  giveRole,
   imageCorrected,
+  opening,
+  planBy,
   podFinished,
+  returning,
+  type Situation,
   specCorrected,
+  standing,
+  takeRole,
   versionCorrected,
-} from '../../members/situations/pod-repair.ts';
-import { correctingDown, returning, versionProven } from '../../members/situations/quorum.ts';
-import { replacing } from '../../members/situations/restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+  versionProven,
+} from '../../members/index.ts';
+import { allLost, runByAnother } from '../../members/situations/bootstrap.ts';
+import { configCorrected } from '../../members/situations/config.ts';
+import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { accessChanged } from '../../members/situations/users.ts';
-import type { Situation } from '../../members/world.ts';
 import type { MysqlSaid } from './facts.ts';
 import { switchover, whyIrreplaceable } from './nodes.ts';
 import type { MysqlSpec } from './resource.ts';
@@ -89,28 +83,17 @@ const usersChanged = accessChanged<World>(
 );
 
 const runbook: Situation<World>[] = [
-  ...[
-    paused,
-    badName,
-    runByAnother,
-    predecessorLeft,
-    dataFound,
-    replacing,
-    notesDamaged,
-    notesLost,
-    notesOutdated(),
-  ],
-  ...[
-    originDamaged,
-    notBegun,
-    passwordMissing,
-    settingsAwaited,
-    versionCorrected,
-    imageCorrected,
-    specCorrected,
-    configCorrected,
-  ],
-  ...[claimMissing, podFinished, forming],
+  ...opening({ after: { badName: runByAnother } }),
+  notBegun,
+  passwordMissing,
+  settingsAwaited,
+  versionCorrected,
+  imageCorrected,
+  specCorrected,
+  configCorrected,
+  claimMissing,
+  podFinished,
+  forming,
   ...kept([
     allLost,
     groupLost,
@@ -122,9 +105,16 @@ const runbook: Situation<World>[] = [
     growing,
     joining,
     leaving,
+    usersChanged,
+    settingsTaken,
+    passwordChanging,
+    settingsMissing,
+    unready,
+    rolling,
+    modeChanged,
+    versionRefused,
+    well,
   ]),
-  ...kept([usersChanged, settingsTaken, passwordChanging]),
-  ...kept([settingsMissing, unready, rolling, modeChanged, versionRefused, well]),
 ];
 
 const planWithLines = planBy<MysqlSpec, MysqlSaid, World>({

@@ -1,6 +1,6 @@
+import type { Decided } from '../../members/index.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { condition, statusFor } from '../../members/status/status.ts';
-import type { Decided } from '../../members/world.ts';
 import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
 import { mysqlSpec } from './resource.ts';
 import type { World } from './topology.ts';

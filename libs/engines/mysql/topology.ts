@@ -1,7 +1,5 @@
-import { type ClaimFact, isKept, type PodFact } from '../../members/facts/facts.ts';
-import { memberNumber } from '../../members/names.ts';
+import { type World as AnyWorld, isKept, type Member, membersOf, type PodFact } from '../../members/index.ts';
 import { compareVersions } from '../../members/spec/versions.ts';
-import { type World as AnyWorld, claimOf, podOf } from '../../members/world.ts';
 import type { Blocked } from '../../reconciler/blocked.ts';
 import { isAlive, isServing, type MysqlFacts, type MysqlSaid, type ServerFact } from './facts.ts';
 import type { MysqlSpec } from './resource.ts';
@@ -9,14 +7,7 @@ import { roles } from './rules.ts';
 
 /** The group of the servers, put together from what all of them said. Pure. */
 
-export interface Server {
-  name: string;
-  number: number;
-  pod: PodFact | undefined;
-  claim: ClaimFact | undefined;
-  /** `undefined` where it does not answer. */
-  said: ServerFact | undefined;
-}
+export type Server = Member<ServerFact>;
 
 /** One that answers. */
 export type Living = Server & { pod: PodFact; said: ServerFact };
@@ -44,18 +35,7 @@ export const isExpected = ({ pod, claim }: Server): boolean => pod !== undefined
 export function groupOf(
   world: Pick<AnyWorld<MysqlSpec, MysqlSaid>, 'facts' | 'cluster' | 'pods' | 'claims'>,
 ): Pick<World, 'servers' | 'group' | 'primary'> {
-  const { facts, cluster, pods, claims } = world;
-  const numbers = [...pods, ...claims].flatMap(({ name }) => memberNumber(cluster.name, name) ?? []);
-  const servers = [...new Set(numbers)]
-    .sort((a, b) => a - b)
-    .map((number): Server => {
-      const name = `${cluster.name}-${number}`;
-      const answer = facts.members[name];
-      return {
-        ...{ name, number, pod: podOf(world, number), claim: claimOf(world, number) },
-        said: answer?.ok ? answer.value : undefined,
-      };
-    });
+  const servers = membersOf(world);
   const serving = servers.filter(isLiving).filter(({ said }) => isServing(said));
   const group = serving.filter((server) => !serving.some((other) => hasExpelled(other, server)));
   // For a moment one may still see the primary of before.

@@ -4,7 +4,7 @@ import { imageAnnotation } from '../../members/objects/pod.ts';
 import { simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { mysqlBy } from './index.ts';
+import { engine as mysql } from './index.ts';
 import { mysqlLikeness } from './simulator/simulator.ts';
 
 /** A running cluster of 8.4.2. `crashing`: a version whose server exits before it touches the data. */
@@ -17,7 +17,7 @@ async function running(crashing = 'none') {
         ? "unknown variable 'mysql_native_password=ON'"
         : likeness.start(process),
   });
-  const story = storyWith(mysqlBy(likeness.connect) as Engine, node, { version: '8.4.2' });
+  const story = storyWith(mysql.connectedTo(likeness.connect) as Engine, node, { version: '8.4.2' });
   await story.settle();
   const versions = () =>
     story.pods().map(({ metadata }) => metadata.annotations?.[imageAnnotation]?.split(':').at(-1));

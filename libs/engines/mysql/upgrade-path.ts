@@ -1,7 +1,7 @@
-import { isBeforeChange, type PodFact } from '../../members/facts/facts.ts';
+import { isBeforeChange } from '../../members/facts/facts.ts';
+import type { PodFact, World } from '../../members/index.ts';
 import type { Series } from '../../members/spec/version-support.ts';
 import { compareMinors, compareVersions, lowestVersion } from '../../members/spec/versions.ts';
-import type { World } from '../../members/world.ts';
 import type { Blocked } from '../../reconciler/blocked.ts';
 import { versions } from '../versions.ts';
 import { neededVersion } from './pod/start.ts';

@@ -1,12 +1,11 @@
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { storyOf } from '../../members/testing/default-history.ts';
+import { defaultHistory } from '../../members/testing/default-history.ts';
 import { tellStories } from '../../members/testing/random-histories.ts';
-import { reach } from './index.ts';
-import { planner } from './planner.ts';
+import { engine } from './index.ts';
 import { natsSpec } from './resource.ts';
 import { natsRules } from './rules.ts';
-import { withoutVoice } from './simulator/simulator.ts';
+import { natsLikeness, withoutVoice } from './simulator/simulator.ts';
 
 test('whatever happens, the members become what is asked for', () =>
   tellStories(
@@ -26,7 +25,7 @@ test('whatever happens, the members become what is asked for', () =>
           if (process) withoutVoice.add(process);
         },
       },
-      begin: storyOf(planner, natsRules, reach),
+      begin: defaultHistory(engine, natsRules, natsLikeness),
     },
     60,
   ));

@@ -1,42 +1,31 @@
-import { memberNumber } from '../../members/names.ts';
-import { standing } from '../../members/objects/ensure.ts';
-import { planBy } from '../../members/plan.ts';
-import {
-  badName,
-  dataFound,
-  notBegun,
-  originDamaged,
-  paused,
-  predecessorLeft,
-} from '../../members/situations/bootstrap.ts';
-import { renewing, waiting, well } from '../../members/situations/ordered-set.ts';
 import {
   claimMissing,
-  imageCorrected,
-  podFinished,
-  specCorrected,
-  versionCorrected,
-} from '../../members/situations/pod-repair.ts';
-import {
+  claimOf,
   correctingDown,
   forming,
   growing,
+  imageCorrected,
+  memberNumber,
+  notBegun,
+  opening,
+  planBy,
+  podFinished,
+  renewing,
   returning,
+  type Situation as SituationIn,
+  specCorrected,
+  standing,
+  versionCorrected,
   versionProven,
-} from '../../members/situations/quorum.ts';
+  type World,
+  waiting,
+  well,
+} from '../../members/index.ts';
 import { loaderLeft, loadingInto } from '../../members/situations/restore.ts';
-import { replacing } from '../../members/situations/restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
 import type { Cause } from '../../members/status/degraded.ts';
 import { statusOf } from '../../members/status/status.ts';
 import { deleteClaim, deletePod } from '../../members/steps/plan.ts';
-import {
-  byName,
-  claimOf,
-  memberNumbers,
-  type Situation as SituationIn,
-  type World,
-} from '../../members/world.ts';
+import { byName, memberNumbers } from '../../members/world.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import { whyIrreplaceable } from './nodes.ts';
 import type { NatsSpec } from './resource.ts';
@@ -160,12 +149,30 @@ export const plan = planBy<NatsSpec, Answer<Said>>({
   whyIrreplaceable,
   causes: storeFull,
   runbook: [
-    ...[paused, badName, predecessorLeft, dataFound, replacing],
-    ...[notesDamaged, notesLost, notesOutdated(), originDamaged, notBegun],
-    ...[versionCorrected, imageCorrected, specCorrected, claimMissing, podFinished, voiceless],
-    ...[loaderLeft, startingAfterLoad, loadingInto(memberNumbers), forming],
-    ...standing([returning, majorityLost, correctingDown, waiting, versionProven]),
-    ...standing([voterGone, growing, leaving, renewing, well]),
+    ...opening(),
+    notBegun,
+    versionCorrected,
+    imageCorrected,
+    specCorrected,
+    claimMissing,
+    podFinished,
+    voiceless,
+    loaderLeft,
+    startingAfterLoad,
+    loadingInto(memberNumbers),
+    forming,
+    ...standing([
+      returning,
+      majorityLost,
+      correctingDown,
+      waiting,
+      versionProven,
+      voterGone,
+      growing,
+      leaving,
+      renewing,
+      well,
+    ]),
   ],
   // Members serve while the backup is brought in, and no service leads to them.
   status: (world, reason, decided) =>

@@ -1,6 +1,6 @@
-import type { Connect } from '../../members/define-engine.ts';
+import type { Connect } from '../../members/client/member-client.ts';
 import { answer } from '../../members/facts/answer.ts';
-import type { Facts } from '../../members/facts/facts.ts';
+import type { Facts } from '../../members/index.ts';
 import type { Answer, ObserveContext } from '../../reconciler/contract.ts';
 import type { Member } from './client/client.ts';
 import type { StreamsFact } from './nodes.ts';

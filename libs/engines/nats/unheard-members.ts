@@ -1,6 +1,7 @@
-import { isEnding, type PodFact } from '../../members/facts/facts.ts';
+import { isEnding } from '../../members/facts/facts.ts';
+import type { PodFact, Situation, World } from '../../members/index.ts';
 import { deletePod } from '../../members/steps/plan.ts';
-import { type Situation, type World, wantedNames } from '../../members/world.ts';
+import { wantedNames } from '../../members/world.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { NatsSpec } from './resource.ts';
 import type { Said } from './rules.ts';

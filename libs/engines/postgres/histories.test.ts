@@ -9,7 +9,7 @@ import { hasUsers, putSecrets, usersChanged } from '../../members/testing/users.
 import { parseMemberTls, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { modeOf, onlyTls } from '../../members/tls/modes.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { postgresBy } from './index.ts';
+import { engine as postgres } from './index.ts';
 import { type PostgresSpec, postgresSpec } from './resource.ts';
 import { postgresRules, roles } from './rules.ts';
 import { postgresLikeness } from './simulator/simulator.ts';
@@ -73,7 +73,7 @@ const stories: Stories<PostgresSpec> = {
     putSecrets(node.kube);
     const isRunning = runsAsAsked(postgresRules, node);
     return {
-      ...{ engine: postgresBy(likeness.connect) as Engine, node, spec },
+      ...{ engine: postgres.connectedTo(likeness.connect) as Engine, node, spec },
       violations: () => [
         ...likeness.violations(),
         ...(modes().includes(onlyTls) && isToldOtherwise()

@@ -7,7 +7,7 @@ import { simulatedNode } from '../../members/simulator/node.ts';
 import { addNodes } from '../../members/testing/node-loss.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { postgresBy } from './index.ts';
+import { engine as postgres } from './index.ts';
 import { postgresResource, postgresSpec } from './resource.ts';
 import { postgresLikeness } from './simulator/simulator.ts';
 
@@ -17,7 +17,7 @@ async function onFourNodes(spec = {}) {
   const node = simulatedNode('postgres', likeness);
   addNodes(node, true);
   const story = storyWith(
-    postgresBy(likeness.connect) as Engine,
+    postgres.connectedTo(likeness.connect) as Engine,
     node,
     postgresSpec.parse({ members: 3, ...spec }),
   );

@@ -1,7 +1,7 @@
+import type { Situation } from '../../members/index.ts';
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
-import type { Situation } from '../../members/world.ts';
 import { handOver } from './steps/plan.ts';
 import { copying, isLeading, type World } from './topology.ts';
 

@@ -1,5 +1,5 @@
 import { marginOf, marginWithHeirs } from '../../members/facts/serving.ts';
-import { plannerFor } from '../../members/planner.ts';
+import { plannerFor } from '../../members/index.ts';
 import type { Margin } from '../../reconciler/contract.ts';
 import type { PostgresFacts } from './facts.ts';
 import { postgresRules } from './rules.ts';

@@ -1,7 +1,7 @@
 import { passwordSecretName } from '../../members/auth/password.ts';
+import { claimFor, ownPaths, type Rules, type Template } from '../../members/index.ts';
 import { roleServiceName } from '../../members/names.ts';
-import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { versions } from '../versions.ts';
 import { ownRole } from './account.ts';
 import { configText } from './config.ts';
@@ -12,6 +12,7 @@ import { unpack } from './pod/restore.ts';
 import { asPostgres, begin } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { mostMembers, type PostgresSpec, postgresResource } from './resource.ts';
+import { postgresState } from './state.ts';
 
 /** What clients look for: the label of the members, and the ends of their services' names. */
 export const roles = { primary: 'primary', replica: 'replica' };
@@ -30,6 +31,7 @@ const isMember = (said: PostgresSaid): said is Extract<PostgresSaid, { ok: true 
 export const postgresRules: Rules<PostgresSpec, PostgresSaid, Start> = {
   name: 'postgres',
   resource: postgresResource,
+  state: postgresState,
   versions: () => versions.postgres,
   firstNumber: 1,
   mostMembers,

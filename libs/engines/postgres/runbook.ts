@@ -1,30 +1,26 @@
 import { isDeepStrictEqual } from 'node:util';
-import { withStanding } from '../../members/objects/ensure.ts';
-import { giveRole, takeRole } from '../../members/objects/role-labels.ts';
-import { planBy } from '../../members/plan.ts';
-import {
-  allLost,
-  badName,
-  dataFound,
-  originDamaged,
-  paused,
-  predecessorLeft,
-} from '../../members/situations/bootstrap.ts';
-import { certificateFirst } from '../../members/situations/certificates.ts';
-import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import {
   claimMissing,
+  correctingDown,
+  giveRole,
   imageCorrected,
+  opening,
+  paused,
+  planBy,
   podFinished,
+  type Situation,
   specCorrected,
+  takeRole,
   versionCorrected,
-} from '../../members/situations/pod-repair.ts';
-import { correctingDown, versionProven } from '../../members/situations/quorum.ts';
-import { replacing } from '../../members/situations/restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+  versionProven,
+} from '../../members/index.ts';
+import { withStanding } from '../../members/objects/ensure.ts';
+import { allLost } from '../../members/situations/bootstrap.ts';
+import { certificateFirst } from '../../members/situations/certificates.ts';
+import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { accessChanged } from '../../members/situations/users.ts';
 import { partsOf } from '../../members/spec/versions.ts';
-import { meanwhile, type Situation } from '../../members/world.ts';
+import { meanwhile } from '../../members/world.ts';
 import { configText, loweredLimits, patience } from './config.ts';
 import { nobodyEver, type PostgresSaid } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
@@ -119,31 +115,28 @@ const pausedWhole: Situation<World> = {
 };
 
 const runbook: Situation<World>[] = [
-  ...[
-    pausedWhole,
-    badName,
-    predecessorLeft,
-    dataFound,
-    replacing,
-    goingBack,
-    notesDamaged,
-    notesLost,
-    notesOutdated(),
-  ],
-  ...[
-    originDamaged,
-    certificateFirst,
-    notBegun,
-    passwordMissing,
-    versionCorrected,
-    imageCorrected,
-    specCorrected,
-    claimMissing,
-  ],
-  ...[podFinished, forming],
-  ...kept([allLost, released, formerLeaving, succeeding]),
-  ...kept([leaderOutdated, ...promoting, accountMissing, deposed, joining, confirming, switchover]),
+  ...opening({ instead: { paused: pausedWhole }, after: { replacing: goingBack } }),
+  certificateFirst,
+  notBegun,
+  passwordMissing,
+  versionCorrected,
+  imageCorrected,
+  specCorrected,
+  claimMissing,
+  podFinished,
+  forming,
   ...kept([
+    allLost,
+    released,
+    formerLeaving,
+    succeeding,
+    leaderOutdated,
+    ...promoting,
+    accountMissing,
+    deposed,
+    joining,
+    confirming,
+    switchover,
     returning,
     correctingDown,
     versionProven,
@@ -152,8 +145,14 @@ const runbook: Situation<World>[] = [
     settingsTaken,
     passwordChanging,
     usersChanged,
+    successorOutdated,
+    unready,
+    rolling,
+    upgrading,
+    versionRefused,
+    limitsKept,
+    well,
   ]),
-  ...kept([successorOutdated, unready, rolling, upgrading, versionRefused, limitsKept, well]),
 ];
 
 /** What members are told beside the settings that the spec asks for, or in their place: the last line of a name counts. */

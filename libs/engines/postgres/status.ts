@@ -1,6 +1,6 @@
+import type { Decided } from '../../members/index.ts';
 import { lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
-import type { Decided } from '../../members/world.ts';
 import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { slotsSurvive } from './situations/slots.ts';
 import { isLeading, type Server, type World } from './topology.ts';

@@ -1,6 +1,6 @@
+import type { World } from '../../members/index.ts';
 import { turnTls } from '../../members/tls/certificates.ts';
 import { isKnown, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
-import type { World } from '../../members/world.ts';
 import type { PostgresSaid } from './facts.ts';
 import { onlyTlsLine } from './pod/files.ts';
 import type { PostgresSpec } from './resource.ts';

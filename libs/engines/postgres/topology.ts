@@ -1,27 +1,26 @@
-import { type ClaimFact, isBeforeChange, isKept, type PodFact } from '../../members/facts/facts.ts';
-import { memberNumber } from '../../members/names.ts';
-import type { Notes } from '../../members/state.ts';
-import { type World as AnyWorld, claimOf, podOf } from '../../members/world.ts';
+import { isBeforeChange } from '../../members/facts/facts.ts';
+import {
+  type World as AnyWorld,
+  isKept,
+  type Member,
+  memberNumber,
+  membersOf,
+  type PodFact,
+} from '../../members/index.ts';
 import type { PostgresSaid, ServerFact } from './facts.ts';
 import type { PostgresSpec } from './resource.ts';
+import type { Notes } from './state.ts';
 
 /** The primary and its replicas, put together from what all servers said and from the notes, which say who is to lead. Pure. */
 
 export type Leader = NonNullable<Notes['leader']>;
 
-export interface Server {
-  name: string;
-  number: number;
-  pod: PodFact | undefined;
-  claim: ClaimFact | undefined;
-  /** `undefined` where it does not answer. */
-  said: ServerFact | undefined;
-}
+export type Server = Member<ServerFact>;
 
 /** One that answers. */
 export type Living = Server & { pod: PodFact; said: ServerFact };
 
-export interface World extends AnyWorld<PostgresSpec, PostgresSaid> {
+export interface World extends AnyWorld<PostgresSpec, PostgresSaid, Notes> {
   /** All that have a pod or data, sorted by number. */
   servers: Server[];
   /** Who is to lead, by the notes; `undefined` where they name nobody, or its data is gone for good. */
@@ -38,7 +37,7 @@ export interface World extends AnyWorld<PostgresSpec, PostgresSaid> {
   keptLimits: string[];
 }
 
-type Seen = AnyWorld<PostgresSpec, PostgresSaid>;
+type Seen = AnyWorld<PostgresSpec, PostgresSaid, Notes>;
 
 /** The pods and claims of the members of now, and of those that were members before an upgrade or are to be after it. */
 function generationsOf({ cluster, notes, resource, pods, claims }: Seen) {
@@ -60,26 +59,11 @@ export function serversOf(
   seen: Seen,
 ): Pick<World, 'pods' | 'claims' | 'servers' | 'primary' | 'replicas' | 'successor' | 'former'> {
   const { present, former, next } = generationsOf(seen);
-  const servers = serversIn({ ...seen, ...present });
+  const servers = membersOf({ ...seen, ...present });
   const leader = seen.notes?.leader;
   const primary = servers.find(({ claim }) => claim !== undefined && claim.uid === leader?.claim);
   const replicas = servers.filter((server) => server !== primary);
-  return { ...present, servers, primary, replicas, former, successor: serversIn({ ...seen, ...next })[0] };
-}
-
-function serversIn(world: Seen): Server[] {
-  const { facts, cluster, pods, claims } = world;
-  const numbers = [...pods, ...claims].flatMap(({ name }) => memberNumber(cluster.name, name) ?? []);
-  return [...new Set(numbers)]
-    .sort((a, b) => a - b)
-    .map((number): Server => {
-      const name = `${cluster.name}-${number}`;
-      const answer = facts.members[name];
-      return {
-        ...{ name, number, pod: podOf(world, number), claim: claimOf(world, number) },
-        said: answer?.ok ? answer.value : undefined,
-      };
-    });
+  return { ...present, servers, primary, replicas, former, successor: membersOf({ ...seen, ...next })[0] };
 }
 
 export const isLiving = (server: Server | undefined): server is Living =>

@@ -1,5 +1,5 @@
+import type { Situation } from '../../members/index.ts';
 import { mendLabels, withStanding } from '../../members/objects/ensure.ts';
-import type { Situation } from '../../members/world.ts';
 import { readingSteps } from './tls.ts';
 import type { Shard, World } from './topology.ts';
 

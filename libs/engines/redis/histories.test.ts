@@ -14,7 +14,7 @@ import type { Connect } from './client/client.ts';
 import { configText } from './config.ts';
 import { redisError } from './errors.ts';
 import { type RedisFacts, shortId } from './facts.ts';
-import { redisBy } from './index.ts';
+import { engine as redis } from './index.ts';
 import { type RedisSpec, redisSpec } from './resource.ts';
 import { redisLikeness } from './simulator/simulator.ts';
 import { announced } from './tls.ts';
@@ -88,7 +88,7 @@ const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
     const likeness = redisLikeness(backupShards);
     const node = simulatedNode('redis', likeness);
     return {
-      ...{ engine: redisBy(cutOff(likeness.connect), node.nowMs) as Engine, node, spec },
+      ...{ engine: redis.connectedTo(cutOff(likeness.connect), node.nowMs) as Engine, node, spec },
       annotations: backupShards > 0 ? restoredFrom : {},
       violations: likeness.violations,
       isAtGoal(wanted, { reason }) {

@@ -1,4 +1,4 @@
-import type { PodFact } from '../../members/facts/facts.ts';
+import type { PodFact } from '../../members/index.ts';
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { staying, whyLeaving } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';

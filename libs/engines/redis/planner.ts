@@ -1,5 +1,5 @@
 import { marginWithHeirs } from '../../members/facts/serving.ts';
-import { plannerFor } from '../../members/planner.ts';
+import { plannerFor } from '../../members/index.ts';
 import { owned } from '../../members/world.ts';
 import type { Margin, Tie } from '../../reconciler/contract.ts';
 import type { RedisFacts } from './facts.ts';

@@ -1,8 +1,6 @@
 import { z } from 'zod';
-import { clusterBackup } from '../../members/backup/spec.ts';
-import { password, paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
-import { podSpec } from '../../members/spec/pod.ts';
-import { ownKind } from '../../members/spec/resource.ts';
+import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
+import { password, paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { partsOf } from '../../members/spec/versions.ts';
 import { tls } from '../../members/tls/certificates.ts';

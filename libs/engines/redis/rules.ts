@@ -1,8 +1,8 @@
 import { passwordLine, passwordSecretName } from '../../members/auth/password.ts';
-import { memberHost, roleServiceName } from '../../members/names.ts';
+import { claimFor, memberHost, ownPaths, type Rules, type Template } from '../../members/index.ts';
+import { roleServiceName } from '../../members/names.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
-import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
-import { claimFor, ownPaths } from '../../members/spec/fields.ts';
+import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { ownUser } from './account.ts';

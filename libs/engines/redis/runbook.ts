@@ -1,23 +1,15 @@
-import { planBy } from '../../members/plan.ts';
-import {
-  badName,
-  dataFound,
-  originDamaged,
-  paused,
-  predecessorLeft,
-} from '../../members/situations/bootstrap.ts';
-import { certificateFirst } from '../../members/situations/certificates.ts';
-import { configTaken } from '../../members/situations/config.ts';
-import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import {
   claimMissing,
   imageCorrected,
+  opening,
+  planBy,
   podFinished,
   specCorrected,
   versionCorrected,
-} from '../../members/situations/pod-repair.ts';
-import { replacing } from '../../members/situations/restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+} from '../../members/index.ts';
+import { certificateFirst } from '../../members/situations/certificates.ts';
+import { configTaken } from '../../members/situations/config.ts';
+import { passwordChanging, passwordMissing } from '../../members/situations/password.ts';
 import { kept } from './ensure.ts';
 import type { RedisSaid } from './facts.ts';
 import { survives, switchover, whyIrreplaceable } from './nodes.ts';
@@ -56,28 +48,15 @@ const well: RedisSituation = {
 };
 
 const runbook: RedisSituation[] = [
-  ...[
-    paused,
-    badName,
-    predecessorLeft,
-    dataFound,
-    replacing,
-    notesDamaged,
-    notesLost,
-    notesOutdated(),
-    kindKeptUnformed,
-  ],
-  ...[
-    originDamaged,
-    certificateFirst,
-    notBegun,
-    passwordMissing,
-    accountChanged,
-    versionCorrected,
-    imageCorrected,
-    specCorrected,
-    claimMissing,
-  ],
+  ...opening({ after: { notesOutdated: kindKeptUnformed } }),
+  certificateFirst,
+  notBegun,
+  passwordMissing,
+  accountChanged,
+  versionCorrected,
+  imageCorrected,
+  specCorrected,
+  claimMissing,
   ...kept([
     turning,
     podFinished,
@@ -96,8 +75,6 @@ const runbook: RedisSituation[] = [
     gone,
     versionProven,
     forming,
-  ]),
-  ...kept([
     switchover,
     growing,
     moving,

@@ -1,7 +1,7 @@
 import { isBeforeChange } from '../../members/facts/facts.ts';
+import type { Decided } from '../../members/index.ts';
 import { isSameVersion, lowestVersion } from '../../members/spec/versions.ts';
 import { statusFor } from '../../members/status/status.ts';
-import type { Decided } from '../../members/world.ts';
 import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { type Node, type World, wantedNodes } from './topology.ts';
 

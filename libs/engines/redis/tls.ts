@@ -1,7 +1,6 @@
-import type { PodFact } from '../../members/facts/facts.ts';
+import type { World as AnyWorld, PodFact } from '../../members/index.ts';
 import { certificateIn, type MemberTls, ownCertificate, turnTls } from '../../members/tls/certificates.ts';
 import { isKnown, modeOf, modesOf, onlyTls, tlsIn } from '../../members/tls/modes.ts';
-import type { World as AnyWorld } from '../../members/world.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { forTls } from './config.ts';
 import type { RedisSaid } from './facts.ts';

@@ -1,6 +1,13 @@
-import { type ClaimFact, isKept, type PodFact } from '../../members/facts/facts.ts';
-import { memberNumber } from '../../members/names.ts';
-import { type World as AnyWorld, claimOf, podOf, type Situation } from '../../members/world.ts';
+import type { ClaimFact } from '../../members/facts/facts.ts';
+import {
+  type World as AnyWorld,
+  claimOf,
+  isKept,
+  memberNumber,
+  type PodFact,
+  podOf,
+  type Situation,
+} from '../../members/index.ts';
 import { countOf, hasSlot, type NodeFact, type Range, type RedisSaid, shortId, slotCount } from './facts.ts';
 import type { RedisSpec } from './resource.ts';
 

@@ -1,28 +1,26 @@
-import { engineFor } from '../../members/define-engine.ts';
 import { anyProgram } from '../../members/simulator/any-program.ts';
 import { type Likeness, type SimulatedNode, simulatedNode } from '../../members/simulator/node.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { engine as app } from '../app/index.ts';
-import { cassandraBy } from '../cassandra/index.ts';
+import { engine as cassandra } from '../cassandra/index.ts';
 import { cassandraLikeness } from '../cassandra/simulator/simulator.ts';
-import { etcdBy } from '../etcd/index.ts';
+import { engine as etcd } from '../etcd/index.ts';
 import { etcdLikeness } from '../etcd/simulator/simulator.ts';
-import { kafkaBy } from '../kafka/index.ts';
+import { engine as kafka } from '../kafka/index.ts';
 import { kafkaLikeness } from '../kafka/simulator/simulator.ts';
-import { mongodbBy } from '../mongodb/index.ts';
+import { engine as mongodb } from '../mongodb/index.ts';
 import { mongodbLikeness } from '../mongodb/simulator/simulator.ts';
-import { mysqlBy } from '../mysql/index.ts';
+import { engine as mysql } from '../mysql/index.ts';
 import { mysqlLikeness } from '../mysql/simulator/simulator.ts';
-import { reach } from '../nats/index.ts';
-import { planner } from '../nats/planner.ts';
-import { natsRules } from '../nats/rules.ts';
-import { postgresBy } from '../postgres/index.ts';
+import { engine as nats } from '../nats/index.ts';
+import { natsLikeness } from '../nats/simulator/simulator.ts';
+import { engine as postgres } from '../postgres/index.ts';
 import { postgresLikeness } from '../postgres/simulator/simulator.ts';
-import { redisBy } from '../redis/index.ts';
+import { engine as redis } from '../redis/index.ts';
 import { groupLikeness } from '../redis/primary/simulator.ts';
 import { redisLikeness } from '../redis/simulator/simulator.ts';
-import { zookeeperBy } from '../zookeeper/index.ts';
+import { engine as zookeeper } from '../zookeeper/index.ts';
 import { zookeeperLikeness } from '../zookeeper/simulator/simulator.ts';
 
 /** A cluster of each engine in the simulator, for tests of what must be true of all. */
@@ -36,30 +34,32 @@ const joined = <Some extends Likeness & { connect: unknown }>(
 ): ReturnType<Recipe> => [by(likeness.connect), likeness, spec];
 
 const recipes = {
-  etcd: () => joined(etcdBy, etcdLikeness(), { size: 3, pod: { persistentVolumeClaimSpec: {} } }),
-  mysql: () => joined(mysqlBy, mysqlLikeness()),
-  postgres: () => joined(postgresBy, postgresLikeness()),
-  redis: (node) => joined((connect) => redisBy(connect, () => node().nowMs()), redisLikeness()),
+  etcd: () => joined(etcd.connectedTo, etcdLikeness(), { size: 3, pod: { persistentVolumeClaimSpec: {} } }),
+  mysql: () => joined(mysql.connectedTo, mysqlLikeness()),
+  postgres: () => joined(postgres.connectedTo, postgresLikeness()),
+  redis: (node) => joined((connect) => redis.connectedTo(connect, () => node().nowMs()), redisLikeness()),
   'redis with one shard': (node) =>
-    joined((connect) => redisBy(connect, () => node().nowMs()), groupLikeness(), { shards: 1, replicas: 2 }),
+    joined((connect) => redis.connectedTo(connect, () => node().nowMs()), groupLikeness(), {
+      shards: 1,
+      replicas: 2,
+    }),
   zookeeper: (node) =>
     joined(
-      zookeeperBy,
+      zookeeper.connectedTo,
       zookeeperLikeness(() => node().disks()),
     ),
   kafka: (node) =>
     joined(
-      kafkaBy,
+      kafka.connectedTo,
       kafkaLikeness(() => node().disks()),
     ),
   mongodb: (node) =>
     joined(
-      mongodbBy,
+      mongodb.connectedTo,
       mongodbLikeness(() => node().disks()),
     ),
-  cassandra: () => joined(cassandraBy, cassandraLikeness()),
-  nats: () =>
-    joined((connect) => engineFor(planner, natsRules, { ...reach, connect }), anyProgram(reach.likeness)),
+  cassandra: () => joined(cassandra.connectedTo, cassandraLikeness()),
+  nats: () => joined(nats.connectedTo, anyProgram(natsLikeness)),
   app: () => [app, anyProgram(), { image: 'nginx:1', members: 3, storage: { size: '1Gi', path: '/data' } }],
 } satisfies Record<string, Recipe>;
 

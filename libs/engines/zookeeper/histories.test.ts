@@ -7,7 +7,7 @@ import { runsAsAsked } from '../../members/testing/default-history.ts';
 import { key } from '../../members/testing/faults.ts';
 import { tellStories } from '../../members/testing/random-histories.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { zookeeperBy } from './index.ts';
+import { engine as zookeeper } from './index.ts';
 import { zookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';
 import { zookeeperLikeness } from './simulator/simulator.ts';
@@ -39,7 +39,7 @@ test('whatever happens, the members that are asked for vote, and no confirmed wr
         const isRunning = runsAsAsked(zookeeperRules, node);
         const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);
         return {
-          ...{ engine: zookeeperBy(likeness.connect) as Engine, node, spec },
+          ...{ engine: zookeeper.connectedTo(likeness.connect) as Engine, node, spec },
           violations: likeness.violations,
           isAtGoal: (wanted) => isRunning(wanted) && likeness.voters().join() === names().sort().join(),
         };

@@ -1,4 +1,5 @@
-import { type ClusterName, memberHost } from '../../members/names.ts';
+import { memberHost } from '../../members/index.ts';
+import type { ClusterName } from '../../members/names.ts';
 import { ports } from './pod/start.ts';
 
 /**

@@ -1,8 +1,6 @@
 import { z } from 'zod';
-import { clusterBackup } from '../../members/backup/spec.ts';
-import { paused, preset, replaceAfter, repository, storage } from '../../members/spec/fields.ts';
-import { podSpec } from '../../members/spec/pod.ts';
-import { ownKind } from '../../members/spec/resource.ts';
+import { clusterBackup, ownKind, podSpec, preset, storage } from '../../members/index.ts';
+import { paused, replaceAfter, repository } from '../../members/spec/fields.ts';
 import { wholeVersion } from '../../members/spec/version-support.ts';
 import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';

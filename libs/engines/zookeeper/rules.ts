@@ -1,10 +1,15 @@
 import { passwordSecretName } from '../../members/auth/password.ts';
-import { majorityOf } from '../../members/facts/serving.ts';
-import { memberHost } from '../../members/names.ts';
+import {
+  claimFor,
+  majorityOf,
+  memberHost,
+  ownPaths,
+  type Rules,
+  type Template,
+} from '../../members/index.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
-import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
+import type { MemberProcess, NewMember } from '../../members/rules.ts';
 import { withoutVoters } from '../../members/scripts/voters.ts';
-import { claimFor, ownPaths } from '../../members/spec/fields.ts';
 import { versions } from '../versions.ts';
 import { configText } from './config.ts';
 import type { ZookeeperSaid } from './facts.ts';

@@ -1,35 +1,30 @@
-import { whyNoMajority } from '../../members/nodes/replace.ts';
-import { majorityServes } from '../../members/nodes/survival.ts';
-import { standing } from '../../members/objects/ensure.ts';
-import { planBy } from '../../members/plan.ts';
-import { toldWhoVotes } from '../../members/scripts/voters.ts';
-import {
-  badName,
-  dataFound,
-  notBegunWith,
-  originDamaged,
-  paused,
-  predecessorLeft,
-} from '../../members/situations/bootstrap.ts';
-import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
-import { configCorrected, configTaken } from '../../members/situations/config.ts';
-import { renewing, waiting, well } from '../../members/situations/ordered-set.ts';
-import { passwordMissing } from '../../members/situations/password.ts';
 import {
   claimMissing,
-  diskGone,
+  forming,
   imageCorrected,
+  opening,
+  planBy,
   podFinished,
+  renewing,
+  type Situation,
   specCorrected,
+  standing,
   versionCorrected,
-} from '../../members/situations/pod-repair.ts';
-import { forming, versionProven } from '../../members/situations/quorum.ts';
-import { replacing } from '../../members/situations/restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../members/situations/state.ts';
+  versionProven,
+  waiting,
+  well,
+} from '../../members/index.ts';
+import { whyNoMajority } from '../../members/nodes/replace.ts';
+import { majorityServes } from '../../members/nodes/survival.ts';
+import { toldWhoVotes } from '../../members/scripts/voters.ts';
+import { notBegunWith } from '../../members/situations/bootstrap.ts';
+import { certificateFirst, certificateOverdue } from '../../members/situations/certificates.ts';
+import { configCorrected, configTaken } from '../../members/situations/config.ts';
+import { passwordMissing } from '../../members/situations/password.ts';
+import { diskGone } from '../../members/situations/pod-repair.ts';
 import { announced } from '../../members/situations/tls.ts';
 import { statusOf } from '../../members/status/status.ts';
 import { withTlsMode } from '../../members/tls/modes.ts';
-import type { Situation } from '../../members/world.ts';
 import type { ZookeeperSaid } from './facts.ts';
 import type { ZookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';
@@ -43,21 +38,35 @@ import { votingOf, type World } from './topology.ts';
 const notBegun = notBegunWith<World>(({ template, resource }) => (resource.origin ? 1 : template.members));
 
 const runbook: Situation<World>[] = [
-  ...[paused, badName, predecessorLeft, dataFound, replacing, notesDamaged, notesLost, notesOutdated()],
-  ...[
-    originDamaged,
-    certificateFirst,
-    notBegun,
-    passwordMissing,
-    versionCorrected,
-    imageCorrected,
-    specCorrected,
-    configCorrected,
-  ],
-  ...[diskGone, claimMissing, podFinished, forming],
-  ...standing([returning, majorityLost, correcting, dismissing, certificateOverdue(renewingSpared), waiting]),
-  ...standing([versionProven, votersNoted]),
-  ...standing([joining, growing, leaving, configTaken, renewing, announced, well]),
+  ...opening(),
+  certificateFirst,
+  notBegun,
+  passwordMissing,
+  versionCorrected,
+  imageCorrected,
+  specCorrected,
+  configCorrected,
+  diskGone,
+  claimMissing,
+  podFinished,
+  forming,
+  ...standing([
+    returning,
+    majorityLost,
+    correcting,
+    dismissing,
+    certificateOverdue(renewingSpared),
+    waiting,
+    versionProven,
+    votersNoted,
+    joining,
+    growing,
+    leaving,
+    configTaken,
+    renewing,
+    announced,
+    well,
+  ]),
 ];
 
 /** Decides what to do for a cluster of ZooKeeper. Pure. */

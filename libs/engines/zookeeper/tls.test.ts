@@ -6,14 +6,18 @@ import { assertIssuedByAnother } from '../../members/testing/issuer.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import { assertInTime, assertReturnsWithTls } from '../../members/testing/tls-migration.ts';
 import type { Engine } from '../../reconciler/contract.ts';
-import { zookeeperBy } from './index.ts';
+import { engine as zookeeper } from './index.ts';
 import { zookeeperSpec } from './resource.ts';
 import { zookeeperLikeness } from './simulator/simulator.ts';
 
 async function storyOf(given: object) {
   const likeness = zookeeperLikeness(() => node.disks());
   const node = simulatedNode('zookeeper', likeness);
-  const story = storyWith(zookeeperBy(likeness.connect) as Engine, node, zookeeperSpec.parse(given));
+  const story = storyWith(
+    zookeeper.connectedTo(likeness.connect) as Engine,
+    node,
+    zookeeperSpec.parse(given),
+  );
   await story.settle();
   return { ...story, likeness };
 }

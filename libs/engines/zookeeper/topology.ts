@@ -1,6 +1,4 @@
-import { isKept } from '../../members/facts/facts.ts';
-import { memberNumber } from '../../members/names.ts';
-import { type World as AnyWorld, claimOf } from '../../members/world.ts';
+import { type World as AnyWorld, claimOf, isKept, memberNumber } from '../../members/index.ts';
 import type { ZookeeperSaid } from './facts.ts';
 import type { ZookeeperSpec } from './resource.ts';
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { engine as app } from '../../engines/app/index.ts';
 import { appSpec } from '../../engines/app/resource.ts';
 import { clusterOf } from '../../engines/etcd/testing/cluster.ts';
-import { redisBy } from '../../engines/redis/index.ts';
+import { engine as redis } from '../../engines/redis/index.ts';
 import { groupLikeness } from '../../engines/redis/primary/simulator.ts';
 import { redisSpec } from '../../engines/redis/resource.ts';
 import { redisLikeness } from '../../engines/redis/simulator/simulator.ts';
@@ -51,7 +51,7 @@ function redisOf(asked: object): Told {
   const spec = redisSpec.parse({ version: '7.0.15', ...asked });
   const likeness = spec.shards === 1 ? groupLikeness() : redisLikeness();
   const node = simulatedNode('redis', likeness);
-  return storyWith(redisBy(likeness.connect, node.nowMs) as Engine, node, spec);
+  return storyWith(redis.connectedTo(likeness.connect, node.nowMs) as Engine, node, spec);
 }
 
 /** The steps that are foreseen for an edit of a cluster that is well, where it is well at the end, too. */

@@ -36,12 +36,12 @@ export interface MemberOptions {
  * Gathers the facts where members have passwords, and speak TLS with the certificate that Quorate makes if the spec has `tls`.
  * `known` tells all who speak to a member what that takes, by its address.
  */
-export async function observeWithCredentials<Said extends { ok: boolean }>(
+export async function observeWithCredentials<Said>(
   rules: Rules,
   known: Map<string, Credentials>,
-  ask: (ip: string, signal: AbortSignal) => Promise<Said>,
+  { ask, isAnswer }: { ask(ip: string, signal: AbortSignal): Promise<Said>; isAnswer(said: Said): boolean },
   context: ObserveContext,
-  hasPassword = true,
+  hasPassword: boolean,
 ): Promise<Facts<Said>> {
   const { key: cluster, resource } = context;
   const { fact, passwords, missingSecret } = hasPassword ? await readPassword(rules, context) : {};
@@ -60,7 +60,7 @@ export async function observeWithCredentials<Said extends { ok: boolean }>(
       known.set(ip, { passwords, ...(trusted && { tls: { authority: trusted, name: host, pair } }) });
       return ask(ip, signal);
     },
-    isAnswer: ({ ok }) => ok,
+    isAnswer,
     password: passwords?.password,
     authority: async (pods) =>
       toldFiles(pods, isAsked ? own : undefined, template ?? {}) ? authority() : undefined,

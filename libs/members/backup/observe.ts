@@ -51,7 +51,7 @@ export type AskLog = (ip: string, signal: AbortSignal) => Promise<LogProgress | 
 export const askLog: AskLog = (ip, signal) => askPod(ip, logProgress, signal);
 
 /** What keeps the log of this cluster. */
-export const observeLog = (ask: AskLog, context: ObserveContext): Promise<Answer<LogFact>> =>
+export const observeLog = (ask: AskLog | undefined, context: ObserveContext): Promise<Answer<LogFact>> =>
   answer(async () => {
     const { key, kube, signal } = context;
     const image = ownImage();
@@ -59,7 +59,7 @@ export const observeLog = (ask: AskLog, context: ObserveContext): Promise<Answer
     if (!pod) return { pod: null, said: null, image };
     const fact = await readJobPod(pod, context);
     const madeFor = pod.metadata.annotations?.[madeForAnnotation] ?? null;
-    const said = fact.ip === null ? null : await ask(fact.ip, signal);
+    const said = fact.ip === null || !ask ? null : await ask(fact.ip, signal);
     return { pod: { ...fact, madeFor, ownerUid: controllerOf(pod)?.uid ?? null }, said, image };
   });
 

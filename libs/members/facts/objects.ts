@@ -40,7 +40,7 @@ export function resourceFact(rules: Rules, { metadata }: KubeObject): ResourceFa
     createdAtMs: timeOf(creationTimestamp),
     deleting: deletionTimestamp !== undefined,
     orphaning: deletionTimestamp !== undefined && (finalizers ?? []).includes(orphanFinalizer),
-    notes: parseNotes(annotations?.[notesAnnotation], rules.mostMembers),
+    notes: parseNotes(annotations?.[notesAnnotation], rules.mostMembers, rules.state),
     tracksSettings: true,
     ...(origin !== undefined && { origin }),
     ...(replacement !== undefined && { replacement }),

@@ -6,7 +6,7 @@ import { observeNodes } from '../nodes/observe.ts';
 import { ownerOf } from '../objects/owned.ts';
 import { budgetShape } from '../objects/pdb.ts';
 import type { Rules } from '../rules.ts';
-import type { Notes, NotesFact } from '../state.ts';
+import type { NotesFact } from '../state.ts';
 import { answer } from './answer.ts';
 import { readWarnings } from './events.ts';
 import { type ClaimFact, type Facts, isFinished, type OwnedFact, type PodFact } from './facts.ts';
@@ -150,15 +150,16 @@ function expectedNames({ isGapless, firstNumber }: Rules, cluster: string, left:
  * cluster has not formed, nothing of it is found, or nobody tells who its members are, also those that got the last numbers.
  */
 function memberNames(
-  { firstNumber, mostMembers }: Rules,
+  { firstNumber, mostMembers, membersInState }: Rules,
   cluster: string,
   noted: NotesFact | undefined,
   found: string[],
   isKnown: boolean,
 ): string[] {
-  const { leader, places = {} }: Partial<Notes> = noted?.state === 'recorded' ? noted.notes : {};
+  const notes = noted?.state === 'recorded' ? noted.notes : undefined;
+  const leader = notes?.leader;
   const followed = leader ? [leader.name, ...Object.keys(leader.followers)] : [];
-  const names = [...found, ...followed, ...Object.keys(places)];
+  const names = [...found, ...followed, ...((notes && membersInState?.(notes)) ?? [])];
   if (noted?.state === 'recorded' && (!noted.notes.formed || !isKnown)) {
     const { lastNumber } = noted.notes;
     const first = Math.max(firstNumber, lastNumber - mostMembers + 1);

@@ -74,7 +74,7 @@ export const afterDelete = (
 
 export function afterDeleteOf(rules: Rules, { metadata: { annotations = {} } }: KubeObject) {
   if (annotations[ownerAnnotation] === undefined) return undefined;
-  const notes = parseNotes(annotations[notesAnnotation], rules.mostMembers);
+  const notes = parseNotes(annotations[notesAnnotation], rules.mostMembers, rules.state);
   return { keep: annotations[keepAnnotation] ?? defaultKeep, notes };
 }
 

@@ -14,10 +14,10 @@ export interface FamiliarLikeness<Said> extends Likeness {
  * A simulated Kubernetes that begins as it was observed, with the engine's real observation and real steps on it. `make`
  * gives the engine that speaks to the likeness, and the likeness itself.
  */
-export function aheadOf<Spec, Said>(
-  { resource, facts, objects, nowMs }: Observed<Spec, Facts<Said>>,
-  make: (now: () => number) => { engine: Engine<Spec, Facts<Said>>; likeness: FamiliarLikeness<Said> },
-): Simulation<Facts<Said>> | undefined {
+export function aheadOf<Spec, Said, All extends Facts<Said>>(
+  { resource, facts, objects, nowMs }: Observed<Spec, All>,
+  make: (now: () => number) => { engine: Engine<Spec, All>; likeness: FamiliarLikeness<Said> },
+): Simulation<All> | undefined {
   if (![facts.pods, facts.claims, facts.services, facts.budgets].every(({ ok }) => ok)) return undefined;
   const made = make(() => node.nowMs());
   const { engine, likeness } = made;

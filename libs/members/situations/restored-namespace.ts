@@ -1,5 +1,4 @@
 import type { ClaimFact, Facts } from '../facts/facts.ts';
-import type { Notes } from '../state.ts';
 import { deletions } from '../steps/deletions.ts';
 import type { Decided } from '../world.ts';
 import { firstTier } from './deletion.ts';
@@ -37,16 +36,15 @@ export function afterRestore(facts: Facts): Decided | undefined {
   };
 }
 
-/** The notes know the primary's PVC by its uid. */
-export function withRestoredUids(notes: Notes | undefined, claims: ClaimFact[]): Notes | undefined {
-  const uidOf = ({ name, claim }: { name: string; claim: string }): string =>
-    claims.find((each) => each.name === name && each.isRestored)?.uid ?? claim;
-  const { leader, before } = notes ?? {};
-  return (
-    notes && {
-      ...notes,
-      ...(leader && { leader: { ...leader, claim: uidOf(leader) } }),
-      ...(before && { before: { ...before, leader: { ...before.leader, claim: uidOf(before.leader) } } }),
-    }
+/** The notes refer to a PVC as `{ name, claim: uid }`, at any depth, and a restored PVC has a new uid. */
+export function withRestoredUids<Value>(value: Value, claims: ClaimFact[]): Value {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item) => withRestoredUids(item, claims)) as Value;
+  const fields = Object.fromEntries(
+    Object.entries(value).map(([key, field]) => [key, withRestoredUids(field, claims)]),
   );
+  const restored = claims.find(({ name, isRestored }) => isRestored && name === fields['name']);
+  return (
+    restored && typeof fields['claim'] === 'string' ? { ...fields, claim: restored.uid } : fields
+  ) as Value;
 }

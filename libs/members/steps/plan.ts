@@ -16,9 +16,9 @@ import type { RecordNotes } from './state.ts';
 /** Makes the steps of a plan: each names what it does and why, and carries what its precondition needs. Pure. */
 
 /** Also on the claims that have them, so that they outlive the resource. */
-export function recordNotes(
-  world: World,
-  notes: Notes,
+export function recordNotes<Stored extends Notes>(
+  world: World & { notes: Stored | undefined },
+  notes: NoInfer<Stored>,
   why: string,
   annotations?: RecordNotes['annotations'],
 ): Step {

@@ -1,12 +1,14 @@
 import { type KubeObject, labels, resourceTypes } from '../../kube/object.ts';
 import type { Answer, Engine } from '../../reconciler/contract.ts';
-import { type Connection, engineFor, type Reach } from '../define-engine.ts';
+import type { Connect, Connection } from '../client/member-client.ts';
+import type { DefinedEngine } from '../define-engine.ts';
+import { engineFor, type Reach } from '../engine-for.ts';
 import { claimFact } from '../facts/objects.ts';
 import { claimSizeOf } from '../objects/made-with.ts';
 import type { MembersPlanner } from '../planner.ts';
 import type { Rules } from '../rules.ts';
 import { anyProgram } from '../simulator/any-program.ts';
-import { type SimulatedNode, simulatedNode } from '../simulator/node.ts';
+import { type Process, type SimulatedNode, simulatedNode } from '../simulator/node.ts';
 import { amountOf } from '../spec/quantity.ts';
 import type { Story } from './random-histories.ts';
 
@@ -40,20 +42,28 @@ export const runsAsAsked =
     );
   };
 
-/** How a story begins for an engine whose members start and are ready, and that needs no more of a likeness. */
-export const storyOf =
-  <Spec, Value, Client extends Connection<Value>>(
-    planner: MembersPlanner<Spec, Answer<Value>>,
-    rules: Rules<Spec, Answer<Value>>,
-    reach?: Reach<Value, Client>,
+/** The start of a random history, for an engine whose simulator is `anyProgram(member)`. */
+export const defaultHistory =
+  <Spec, All, Client>(
+    engine: DefinedEngine<Spec, All, Connect<Client>>,
+    rules: Rules<Spec>,
+    member?: (process: Process, running: Process[]) => Client,
   ) =>
   (spec: Spec): Story<Spec> => {
-    const likeness = anyProgram<Value, Client>(reach?.likeness);
+    const likeness = anyProgram(member);
     const node = simulatedNode(rules.name, likeness);
-    const engine = engineFor(planner, rules, reach && { ...reach, connect: likeness.connect });
     return {
-      ...{ engine: engine as Engine, node, spec },
+      engine: engine.connectedTo(likeness.connect) as Engine,
+      node,
+      spec,
       violations: () => [],
       isAtGoal: runsAsAsked(rules, node),
     };
   };
+
+/** @deprecated Use `defaultHistory`. */
+export const storyOf = <Spec, Value, Client extends Connection<Value>>(
+  planner: MembersPlanner<Spec, Answer<Value>>,
+  rules: Rules<Spec, Answer<Value>>,
+  reach?: Reach<Value, Client>,
+): ((spec: Spec) => Story<Spec>) => defaultHistory(engineFor(planner, rules, reach), rules, reach?.likeness);

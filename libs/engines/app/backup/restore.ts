@@ -1,8 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
-import type { Notes } from '../../../members/state.ts';
-import { recordNotes } from '../../../members/steps/plan.ts';
-import { notesOn } from '../../../members/storage/pvc-retention.ts';
-import { podOf, type Situation, wantedNumbers } from '../../../members/world.ts';
+import type { Situation } from '../../../members/world.ts';
 
 /** How an App begins with a backup. Pure. */
 
@@ -41,28 +37,5 @@ export const claimsInTheWay: Situation = {
     const rule = 'a backup is never loaded over what a volume has';
     const action = `restore under another name; or give up their data: kubectl delete pvc ${about.join(' ')}`;
     return { message: evidence, about, blocked: { rule, evidence, action }, requeueAfterMs: 10_000 };
-  },
-};
-
-/**
- * Only an App with backups has notes: when these were due, and whether new members still begin with one. They do until all that are
- * wanted are ready.
- */
-export const noting: Situation = {
-  reason: 'Noting',
-  decide(world) {
-    const { resource, notes, template, cluster, claims, pods } = world;
-    if (notes ? notes.formed : !resource.origin && !template.backup) return undefined;
-    const { members: seeds, version } = template;
-    // Notes that were lost never let a member begin with the backup again.
-    const hasFormed = !notes && (notesOn(cluster.name, claims)?.formed ?? claims.length + pods.length > 0);
-    const formed =
-      !resource.origin || hasFormed || wantedNumbers(world).every((number) => podOf(world, number)?.ready);
-    const wanted: Notes = { seeds, lastNumber: Math.max(0, seeds - 1), formed, version };
-    if (isDeepStrictEqual(notes, wanted)) return undefined;
-    const why = formed
-      ? 'its members have their data, and backups can be made'
-      : `${seeds} members begin with the backup`;
-    return { message: why, steps: [recordNotes(world, wanted, why)], requeueAfterMs: 100 };
   },
 };

@@ -1,5 +1,6 @@
-import type { Facts } from '../../../members/facts/facts.ts';
-import { answer, observe } from '../../../members/facts/observe.ts';
+import { observe } from '../../../members/facts/observe.ts';
+import type { Facts } from '../../../members/index.ts';
+import { answer } from '../../../members/runtime.ts';
 import type { ObserveContext } from '../../../reconciler/contract.ts';
 import { withoutSecrets } from '../../../reconciler/quoted-secrets.ts';
 import type { AppSaid } from '../facts.ts';

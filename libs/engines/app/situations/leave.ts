@@ -1,6 +1,6 @@
-import { isFinished, type PodFact } from '../../../members/facts/facts.ts';
+import { isFinished } from '../../../members/facts/facts.ts';
+import type { World as AnyWorld, Decided, PodFact, Situation } from '../../../members/index.ts';
 import type { Cause } from '../../../members/status/degraded.ts';
-import type { World as AnyWorld, Decided, Situation } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
 import type { AppSaid } from '../facts.ts';
 import type { AppSpec } from '../resource.ts';

@@ -1,5 +1,5 @@
 import { messageOf } from '../../../errors/catalogue.ts';
-import type { Connection, Connect as ConnectTo } from '../../../members/define-engine.ts';
+import type { Connection, Connect as ConnectTo } from '../../../members/client/member-client.ts';
 import type { AccessKeeper } from '../../../members/steps/users.ts';
 import { cassandraError, isCassandraError } from '../errors.ts';
 import type { MemberFact } from '../facts.ts';

@@ -1,6 +1,5 @@
-import type { Socket } from 'node:net';
 import type { TrustedName } from '../../../members/auth/credentials.ts';
-import { openSocket } from '../../../members/client/socket.ts';
+import { framesOf, openSocket } from '../../../members/client/socket.ts';
 import { cassandraError } from '../errors.ts';
 
 /**
@@ -53,12 +52,13 @@ const longText = (value: string): Buffer =>
 
 export async function openSession(host: string, port: number, options: SessionOptions): Promise<Session> {
   const socket = openSocket(host, port, options.signal, options.tls);
-  const replies = repliesOf(socket);
+  const replies = framesOf(socket, headerLength);
   async function ask(code: number, ...parts: Buffer[]): Promise<Buffer> {
     const body = Buffer.concat(parts);
     socket.write(Buffer.concat([Buffer.from([version, 0, 0, 0, code]), int(body.length), body]));
-    const { value: reply, done } = await replies.next();
+    const { value, done } = await replies.next();
     if (done) throw new Error('it has closed the connection');
+    const reply = replyIn(value);
     if (reply.code === codes.error) {
       const words = reply.body.subarray(6, 6 + reply.body.readUInt16BE(4)).toString();
       const error = reply.body.readInt32BE(0);
@@ -145,19 +145,10 @@ interface Reply {
 
 const headerLength = 9;
 
-async function* repliesOf(socket: Socket): AsyncGenerator<Reply, undefined> {
-  let left = Buffer.alloc(0);
-  for await (const block of socket) {
-    left = Buffer.concat([left, block as Buffer]);
-    while (left.length >= headerLength && left.length >= headerLength + left.readInt32BE(5)) {
-      const [, flag = 0, , , code = 0] = left;
-      const end = headerLength + left.readInt32BE(5);
-      const body = left.subarray(headerLength, end);
-      yield { code, body: flag & flags.hasWarnings ? afterWarnings(body) : body };
-      left = left.subarray(end);
-    }
-  }
-  return undefined;
+function replyIn(frame: Buffer): Reply {
+  const [, flag = 0, , , code = 0] = frame;
+  const body = frame.subarray(headerLength);
+  return { code, body: flag & flags.hasWarnings ? afterWarnings(body) : body };
 }
 
 function afterWarnings(body: Buffer): Buffer {

@@ -1,7 +1,6 @@
-import type { Notes } from '../../../members/state.ts';
-import { recordNotes } from '../../../members/steps/plan.ts';
-import type { Situation } from '../../../members/world.ts';
+import { recordNotes, type Situation } from '../../../members/index.ts';
 import { markOf } from '../pod/cleanup-mark.ts';
+import type { Notes } from '../state.ts';
 import { numberIn, type World } from '../topology.ts';
 import { command } from './command.ts';
 import { repairing } from './repairs.ts';

@@ -1,5 +1,4 @@
-import type { PodFact } from '../../../members/facts/facts.ts';
-import type { Decided } from '../../../members/world.ts';
+import type { Decided, PodFact } from '../../../members/index.ts';
 import type { Command } from '../steps/index.ts';
 
 /**

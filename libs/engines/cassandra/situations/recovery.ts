@@ -1,11 +1,15 @@
-import type { PodFact } from '../../../members/facts/facts.ts';
 import { servesIn } from '../../../members/facts/serving.ts';
-import { memberName } from '../../../members/names.ts';
-import { correctingDown } from '../../../members/situations/quorum.ts';
+import {
+  correctingDown,
+  memberName,
+  type PodFact,
+  recordNotes,
+  type Situation,
+} from '../../../members/index.ts';
 import { balanceOf, joining } from '../../../members/spec/groups.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
-import { createMember, deleteClaim, deletePod, recordNotes } from '../../../members/steps/plan.ts';
-import { claimOfPod, highestNumber, type Situation, wantedNames } from '../../../members/world.ts';
+import { createMember, deleteClaim, deletePod } from '../../../members/steps/plan.ts';
+import { claimOfPod, highestNumber, wantedNames } from '../../../members/world.ts';
 import type { Start } from '../rules.ts';
 import {
   hasData,

@@ -1,9 +1,7 @@
-import { well } from '../../../members/situations/ordered-set.ts';
+import { recordNotes, type Situation, well } from '../../../members/index.ts';
 import { durationMs } from '../../../members/spec/duration.ts';
-import type { Notes } from '../../../members/state.ts';
-import { recordNotes } from '../../../members/steps/plan.ts';
-import type { Situation } from '../../../members/world.ts';
 import type { Condition } from '../../../reconciler/contract.ts';
+import type { Notes } from '../state.ts';
 import { type Member, numberIn, numbersIn, type World } from '../topology.ts';
 import { command } from './command.ts';
 

@@ -1,19 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { PodFact } from '../../../members/facts/facts.ts';
 import { isDown } from '../../../members/facts/facts.ts';
-import { waiting } from '../../../members/situations/ordered-set.ts';
+import { type PodFact, recordNotes, type Situation, waiting } from '../../../members/index.ts';
 import { balanceOf } from '../../../members/spec/groups.ts';
-import type { Notes } from '../../../members/state.ts';
-import {
-  createMember,
-  deleteClaim,
-  deletePod,
-  recordNotes,
-  recordNumber,
-} from '../../../members/steps/plan.ts';
-import { claimOfPod, highestNumber, type Situation } from '../../../members/world.ts';
+import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
+import { claimOfPod, highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { Start } from '../rules.ts';
+import type { Notes } from '../state.ts';
 import type { Left } from '../steps/index.ts';
 import { hasData, isRackOverfull, numberIn, numbersIn, sentSoFar, type World } from '../topology.ts';
 import { cleanupDue } from './cleanups.ts';

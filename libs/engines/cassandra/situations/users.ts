@@ -1,5 +1,5 @@
+import type { Situation } from '../../../members/index.ts';
 import { accessChanged } from '../../../members/situations/users.ts';
-import type { Situation } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { app } from '../resource.ts';
 import type { Place, SetPassword } from '../steps/index.ts';

@@ -1,4 +1,4 @@
-import { answer } from '../../../members/facts/observe.ts';
+import { answer } from '../../../members/runtime.ts';
 import { behindBy } from '../../../reconciler/lag.ts';
 import { isFragmented } from '../database.ts';
 import type { MemberFact } from '../facts.ts';

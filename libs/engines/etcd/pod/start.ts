@@ -1,4 +1,5 @@
-import { type ClusterName, memberName } from '../../../members/names.ts';
+import { memberName } from '../../../members/index.ts';
+import type { ClusterName } from '../../../members/names.ts';
 import type { MemberProcess, NewMember } from '../../../members/rules.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
 import type { CertificateFiles, MemberTls } from '../../../members/tls/certificates.ts';

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Origin } from '../../../members/backup/origin.ts';
 import type { ClaimFact, ResourceFact } from '../../../members/facts/facts.ts';
-import type { Notes } from '../../../members/state.ts';
 import type { KeepClaim } from '../../../members/steps/pvcs.ts';
 import { origin } from '../../../members/testing/restored.ts';
 import type { EtcdFacts } from '../facts.ts';
+import type { Notes } from '../state.ts';
 import {
   firstArgs,
   flagsOf,

@@ -1,26 +1,28 @@
-import { isFinished, isKept } from '../../../members/facts/facts.ts';
-import { memberName } from '../../../members/names.ts';
-import { mendLabels, mendServices } from '../../../members/objects/ensure.ts';
+import { isFinished } from '../../../members/facts/facts.ts';
 import {
-  badName,
-  dataFound,
-  originDamaged,
-  paused,
-  predecessorLeft,
-  runByAnother,
-} from '../../../members/situations/bootstrap.ts';
+  claimOf,
+  imageCorrected,
+  isKept,
+  memberName,
+  opening,
+  podOf,
+  recordNotes,
+  specCorrected,
+  versionCorrected,
+} from '../../../members/index.ts';
+import { mendLabels, mendServices } from '../../../members/objects/ensure.ts';
+import { runByAnother } from '../../../members/situations/bootstrap.ts';
 import { certificateMissing } from '../../../members/situations/certificates.ts';
 import { hasEnded } from '../../../members/situations/config.ts';
-import { imageCorrected, specCorrected, versionCorrected } from '../../../members/situations/pod-repair.ts';
-import { replacing } from '../../../members/situations/restore-in-place.ts';
 import { renewalOf } from '../../../members/situations/rolling-update.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../../members/situations/state.ts';
-import { hasBegun, type Notes, seedNumbers } from '../../../members/state.ts';
-import { createClaim, createMember, deletePod, recordNotes } from '../../../members/steps/plan.ts';
+import { notesOutdated } from '../../../members/situations/state.ts';
+import { hasBegun, seedNumbers } from '../../../members/state.ts';
+import { createClaim, createMember, deletePod } from '../../../members/steps/plan.ts';
 import { certificateSteps } from '../../../members/tls/certificates.ts';
-import { claimOf, highestNumber, podOf } from '../../../members/world.ts';
+import { highestNumber } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
 import { isDataGone } from '../facts.ts';
+import type { Notes } from '../state.ts';
 import type { Situation, World } from '../world.ts';
 
 /** How long all seeds are waited for before a quorum of them is enough to call the cluster formed. */
@@ -141,16 +143,7 @@ const seedLostRule = (trouble: string[]): Blocked => ({
 
 /** In order of precedence. All come before anything that is decided about a formed cluster. */
 export const birth: Situation[] = [
-  paused,
-  badName,
-  runByAnother,
-  predecessorLeft,
-  dataFound,
-  replacing,
-  notesDamaged,
-  notesLost,
-  notesOutdated(otherMembers),
-  originDamaged,
+  ...opening({ instead: { notesOutdated: notesOutdated(otherMembers) }, after: { badName: runByAnother } }),
   certificateMissing,
   notBootstrapped,
   versionCorrected,

@@ -1,5 +1,4 @@
-import { recordNotes } from '../../../members/steps/plan.ts';
-import type { Decided } from '../../../members/world.ts';
+import { type Decided, recordNotes } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { isLarge, isNearlyFull, mayDefragment, mostInUse, notShrunk, quotaOf } from '../database.ts';
 import { defragment, disarm, moveLeader, recount } from '../steps/plan.ts';

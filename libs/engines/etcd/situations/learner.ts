@@ -1,7 +1,7 @@
-import { memberName } from '../../../members/names.ts';
+import { type Decided, memberName } from '../../../members/index.ts';
 import { compareVersions, lowestVersion } from '../../../members/spec/versions.ts';
 import { createMember, recordNumber } from '../../../members/steps/plan.ts';
-import { type Decided, highestNumber } from '../../../members/world.ts';
+import { highestNumber } from '../../../members/world.ts';
 import { peerUrl } from '../names.ts';
 import { mayAdd } from '../quorum.ts';
 import { addMember } from '../steps/plan.ts';

@@ -1,7 +1,5 @@
-import { isKept } from '../../../members/facts/facts.ts';
-import { podFinished } from '../../../members/situations/pod-repair.ts';
+import { type Decided, isKept, podFinished } from '../../../members/index.ts';
 import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
-import type { Decided } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
 import { losesClaim, mostVoters } from '../pending-updates.ts';
 import type { Start } from '../pod/start.ts';

@@ -1,10 +1,9 @@
-import { type ClaimFact, isFinished, isKept } from '../../../members/facts/facts.ts';
-import { memberNumber } from '../../../members/names.ts';
+import { type ClaimFact, isFinished } from '../../../members/facts/facts.ts';
+import { isKept, memberNumber, podOf } from '../../../members/index.ts';
 import { hasEnded } from '../../../members/situations/config.ts';
 import { renewalOf } from '../../../members/situations/rolling-update.ts';
 import { isSameVersion } from '../../../members/spec/versions.ts';
 import { createMember, deletePod, recordNumber, setImage } from '../../../members/steps/plan.ts';
-import { podOf } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { authenticationOn } from '../alarms.ts';
 import { type Member, membersDisagree, quorumOf, rememberedMembers } from '../topology.ts';

@@ -1,6 +1,6 @@
-import type { Notes } from '../../../members/state.ts';
-import { recordNotes } from '../../../members/steps/plan.ts';
+import { recordNotes } from '../../../members/index.ts';
 import { peerUrl } from '../names.ts';
+import type { Notes } from '../state.ts';
 import { updateMember } from '../steps/plan.ts';
 import { isTlsUrl, listedWithTls } from '../tls.ts';
 import type { QuorateWorld, Situation } from '../world.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PodFact } from '../../../members/facts/facts.ts';
-import type { Notes } from '../../../members/state.ts';
 import type { SetImage } from '../../../members/steps/image.ts';
 import type { Plan } from '../../../reconciler/contract.ts';
+import type { Notes } from '../state.ts';
 import type { Voter } from '../steps/evidence.ts';
 import { firstArgs, planFor, type Sketch, stepsOf, type WorldSketch, well } from '../testing/world.ts';
 

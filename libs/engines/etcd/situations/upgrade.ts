@@ -1,9 +1,9 @@
-import { isFinished, isKept } from '../../../members/facts/facts.ts';
+import { isFinished } from '../../../members/facts/facts.ts';
+import { type Decided, isKept, recordNotes } from '../../../members/index.ts';
 import { hasEnded } from '../../../members/situations/config.ts';
 import { renewalOf } from '../../../members/situations/rolling-update.ts';
 import { isSameVersion } from '../../../members/spec/versions.ts';
-import { deletePod, recordNotes } from '../../../members/steps/plan.ts';
-import type { Decided } from '../../../members/world.ts';
+import { deletePod } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
 import { isJustFull } from '../database.ts';
 import { type Behind, behindOf, isReplaced } from '../pending-updates.ts';

@@ -2,7 +2,7 @@ import { resourceTypes } from '../../../kube/object.ts';
 import { simulatedNode } from '../../../members/simulator/node.ts';
 import type { Engine, Observed } from '../../../reconciler/contract.ts';
 import type { EtcdFacts } from '../facts.ts';
-import { etcdBy } from '../index.ts';
+import { engine as etcd } from '../index.ts';
 import { type EtcdSpec, etcdResource, etcdResourceType, etcdSpec } from '../resource.ts';
 import { etcdLikeness } from '../simulator/simulator.ts';
 
@@ -14,7 +14,7 @@ export async function clusterOf(asked: object = {}, passes = 40) {
   const likeness = etcdLikeness();
   const node = simulatedNode('etcd', likeness);
   const { kube } = node;
-  const engine: Engine<EtcdSpec, EtcdFacts> = etcdBy(likeness.connect);
+  const engine: Engine<EtcdSpec, EtcdFacts> = etcd.connectedTo(likeness.connect);
   const { group, version, kind } = etcdResource;
   kube.put(etcdResourceType, {
     ...{ apiVersion: `${group}/${version}`, kind },

@@ -9,6 +9,7 @@ import type { EtcdMember } from '../client/messages.ts';
 import { nameFromPeerUrls } from '../names.ts';
 import { etcdResourceType, mostMembers } from '../resource.ts';
 import type { EtcdLikeness } from '../simulator/simulator.ts';
+import { etcdState } from '../state.ts';
 import { quorumOf } from '../topology.ts';
 
 /** What no step may do, judged by what is true in a simulated world when it is done, and not by what was observed. */
@@ -29,7 +30,7 @@ export const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(pee
 /** What is recorded on the resource. */
 export function notesOf(node: SimulatedNode) {
   const [resource] = node.kube.kept(etcdResourceType);
-  const read = parseNotes(resource?.metadata.annotations?.[notesAnnotation], mostMembers);
+  const read = parseNotes(resource?.metadata.annotations?.[notesAnnotation], mostMembers, etcdState);
   return read.state === 'recorded' ? read.notes : undefined;
 }
 

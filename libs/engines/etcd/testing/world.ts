@@ -11,13 +11,15 @@ import { memberName } from '../../../members/names.ts';
 import { budgetShape, disruptionBudget } from '../../../members/objects/pdb.ts';
 import { firstStartAnnotation, memberPod } from '../../../members/objects/pod.ts';
 import { clientService, headlessService, serviceShape } from '../../../members/objects/services.ts';
-import { formatNotes, type Notes, type NotesFact, parseNotes } from '../../../members/state.ts';
+import { formatNotes, type NotesFact, parseNotes } from '../../../members/state.ts';
 import type { Plan, Step } from '../../../reconciler/contract.ts';
 import type { EtcdFacts, MemberFact } from '../facts.ts';
 import { clientUrl, peerUrl } from '../names.ts';
 import { type EtcdSpec, etcdSpec, mostMembers } from '../resource.ts';
 import { etcdRules } from '../rules.ts';
 import { plan } from '../runbook.ts';
+import type { Notes } from '../state.ts';
+import { etcdState } from '../state.ts';
 import { quorumOf } from '../topology.ts';
 
 /** A member as a test sketches it; what is not said is well: it runs, answers, is listed, started and votes. */
@@ -84,7 +86,7 @@ export function worldOf(sketch: WorldSketch): { spec: EtcdSpec; facts: EtcdFacts
   const { members = [], version = '3.4.23', size = members.length, ageSeconds = 60 } = sketch;
   const pod = sketch.claims ? { pod: { persistentVolumeClaimSpec: {} } } : {};
   const spec = etcdSpec.parse({ size, version, ...pod, ...sketch.spec });
-  const notes = parseNotes(annotationOf(sketch, version), mostMembers);
+  const notes = parseNotes(annotationOf(sketch, version), mostMembers, etcdState);
   const facts: EtcdFacts = {
     namespace: cluster.namespace,
     name: cluster.name,

@@ -1,4 +1,4 @@
-import type { Connection, Connect as ConnectTo } from '../../../members/define-engine.ts';
+import type { Connection, Connect as ConnectTo } from '../../../members/runtime.ts';
 import { type ControllerFact, isMoving, type MemberFact, type Partition } from '../facts.ts';
 import { ports, tlsPorts } from '../pod/start.ts';
 import { type Move, throttledCopies } from '../reassignment.ts';

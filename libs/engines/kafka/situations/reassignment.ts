@@ -1,5 +1,5 @@
+import type { Decided, Situation } from '../../../members/index.ts';
 import { amountOf } from '../../../members/spec/quantity.ts';
-import type { Decided, Situation } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { copiesElsewhere } from '../reassignment.ts';
 import type { Limit, MovePartitions } from '../steps/index.ts';

@@ -1,7 +1,7 @@
-import { isDown, type PodFact } from '../../../members/facts/facts.ts';
-import { correctingDown } from '../../../members/situations/quorum.ts';
+import { isDown } from '../../../members/facts/facts.ts';
+import { correctingDown, type PodFact, type Situation } from '../../../members/index.ts';
 import { createMember } from '../../../members/steps/plan.ts';
-import { type Situation, wantedNames } from '../../../members/world.ts';
+import { wantedNames } from '../../../members/world.ts';
 import { whyNeeded } from '../facts.ts';
 import { foundersOf, hasData, isController, nameIn, numberIn, type World } from '../topology.ts';
 

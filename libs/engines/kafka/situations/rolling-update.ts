@@ -1,9 +1,8 @@
 import type { ClaimFact } from '../../../members/facts/facts.ts';
-import { renewing } from '../../../members/situations/ordered-set.ts';
+import { recordNotes, renewing, type Situation } from '../../../members/index.ts';
 import { durationMs } from '../../../members/spec/duration.ts';
 import { minorOf } from '../../../members/spec/versions.ts';
-import { recordNotes } from '../../../members/steps/plan.ts';
-import { highestNumber, type Situation } from '../../../members/world.ts';
+import { highestNumber } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { leastInSync } from '../config.ts';
 import { lacksMetadataVersion, metadataVersion, whyNeeded } from '../facts.ts';

@@ -1,9 +1,8 @@
-import { isKept, type PodFact } from '../../../members/facts/facts.ts';
-import { memberHost } from '../../../members/names.ts';
+import { claimOf, isKept, memberHost, type PodFact, type Situation } from '../../../members/index.ts';
 import { votersNotedBy } from '../../../members/situations/state.ts';
 import { balanceOf, groupOf } from '../../../members/spec/groups.ts';
 import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
-import { claimOf, highestNumber, type Situation } from '../../../members/world.ts';
+import { highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { Voter } from '../client/client.ts';
 import { groups } from '../resource.ts';

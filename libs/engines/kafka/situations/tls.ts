@@ -1,7 +1,6 @@
-import { recordNotes } from '../../../members/steps/plan.ts';
+import { recordNotes, type Situation } from '../../../members/index.ts';
 import { ownCertificate } from '../../../members/tls/certificates.ts';
 import { modesOf, onlyTls } from '../../../members/tls/modes.ts';
-import type { Situation } from '../../../members/world.ts';
 import type { ControllerFact } from '../facts.ts';
 import { listenerFor } from '../tls.ts';
 import { nameIn, numbersIn, type World } from '../topology.ts';

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { recordNotes } from '../../../members/steps/plan.ts';
-import type { Decided, Situation } from '../../../members/world.ts';
+import { type Decided, recordNotes, type Situation } from '../../../members/index.ts';
 import type { ChangeTopics } from '../steps/index.ts';
 import { topicsChange } from '../topics.ts';
 import type { World } from '../topology.ts';

@@ -1,7 +1,7 @@
+import type { Decided, Situation } from '../../../members/index.ts';
 import { accessChanged } from '../../../members/situations/users.ts';
 import { hasBegun } from '../../../members/state.ts';
 import { certificateIn, ownCertificate } from '../../../members/tls/certificates.ts';
-import type { Decided, Situation } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import type { ChangeRights, SetPassword } from '../steps/index.ts';
 import type { World } from '../topology.ts';

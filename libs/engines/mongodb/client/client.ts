@@ -1,7 +1,7 @@
 import type { Document } from 'mongodb';
 import { messageOf, QuorateError } from '../../../errors/catalogue.ts';
 import type { MemberOptions, TrustedName } from '../../../members/auth/credentials.ts';
-import type { Connection } from '../../../members/define-engine.ts';
+import type { Connection } from '../../../members/client/member-client.ts';
 import { addressOf } from '../../../members/names.ts';
 import type { AccessKeeper } from '../../../members/steps/users.ts';
 import { behindBy } from '../../../reconciler/lag.ts';

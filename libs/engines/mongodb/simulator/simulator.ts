@@ -1,5 +1,5 @@
 import type { AccessFact } from '../../../members/auth/users.ts';
-import { memberNumber } from '../../../members/names.ts';
+import { memberNumber } from '../../../members/index.ts';
 import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import { minorOf } from '../../../members/spec/versions.ts';

@@ -1,9 +1,8 @@
-import { memberName } from '../../../members/names.ts';
+import { memberName, recordNotes, type Situation } from '../../../members/index.ts';
 import { mendUnformed } from '../../../members/objects/ensure.ts';
 import { notBegunWith } from '../../../members/situations/bootstrap.ts';
 import { seedNumbers } from '../../../members/state.ts';
-import { createMember, recordNotes } from '../../../members/steps/plan.ts';
-import type { Situation } from '../../../members/world.ts';
+import { createMember } from '../../../members/steps/plan.ts';
 import { initiate, setPassword } from '../steps/plan.ts';
 import { isLiving, type World } from '../topology.ts';
 

@@ -1,10 +1,8 @@
 import { labels } from '../../../kube/object.ts';
-import { memberNumber } from '../../../members/names.ts';
-import { takeRole } from '../../../members/objects/role-labels.ts';
-import { correctingDown } from '../../../members/situations/quorum.ts';
+import { correctingDown, memberNumber, type Situation, takeRole } from '../../../members/index.ts';
 import { votersNotedBy } from '../../../members/situations/state.ts';
 import { createMember, deletePod, recordNumber } from '../../../members/steps/plan.ts';
-import { highestNumber, type Situation } from '../../../members/world.ts';
+import { highestNumber } from '../../../members/world.ts';
 import { mostVoters } from '../facts.ts';
 import { giveVote, goOnAlone, handOver, join, leave, remove, setPassword, stepUp } from '../steps/plan.ts';
 import { hasData, isLiving, type Member, namesIn, silentIn, type World } from '../topology.ts';

@@ -1,6 +1,5 @@
-import { renewing } from '../../../members/situations/ordered-set.ts';
+import { renewing, type Situation } from '../../../members/index.ts';
 import { minorOf, partsOf } from '../../../members/spec/versions.ts';
-import type { Situation } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { canRun, wantedFeatures } from '../facts.ts';
 import { handOver, setFeatures } from '../steps/plan.ts';

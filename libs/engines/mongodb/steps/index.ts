@@ -1,13 +1,11 @@
 import type { Passwords } from '../../../members/auth/password.ts';
 import type { AccessChange } from '../../../members/auth/users.ts';
 import { takeConfig } from '../../../members/steps/config.ts';
-import { sharedSteps } from '../../../members/steps/table.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Connect, MongodbMember, SetMember } from '../client/client.ts';
 import { isMongoError } from '../errors.ts';
 import { mostVoters, nameOf } from '../facts.ts';
-import { mongodbRules } from '../rules.ts';
 import { modeIn } from '../tls.ts';
 
 /** Steps on the members themselves. Each looks at them again before it changes anything. */
@@ -83,8 +81,6 @@ export function mongodbSteps(
   }
 
   return {
-    ...sharedSteps(mongodbRules),
-
     /** Other passwords are for `setPassword`; only the next mode of TLS is taken here. */
     takeConfig: takeConfig(async (ip, text, signal) => {
       const mode = modeIn(text);

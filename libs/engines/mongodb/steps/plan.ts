@@ -1,4 +1,4 @@
-import { memberHost, memberNumber } from '../../../members/names.ts';
+import { memberHost, memberNumber } from '../../../members/index.ts';
 import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { clientPort } from '../ports.ts';

@@ -4,7 +4,7 @@ import { messageOf } from '../../../errors/catalogue.ts';
 import type { MemberOptions } from '../../../members/auth/credentials.ts';
 import type { Passwords } from '../../../members/auth/password.ts';
 import { noAccess } from '../../../members/auth/users.ts';
-import type { Connection } from '../../../members/define-engine.ts';
+import type { Connection } from '../../../members/client/member-client.ts';
 import type { AccessKeeper } from '../../../members/steps/users.ts';
 import { behindBy } from '../../../reconciler/lag.ts';
 import type { SettingsChange } from '../config.ts';

@@ -8,7 +8,7 @@ import type { BackupFacts } from '../../../members/backup/facts.ts';
 import { jobPodsOf, ownImage } from '../../../members/backup/observe.ts';
 import { backupNotesOf, readAs } from '../../../members/backup/state.ts';
 import { timeOf } from '../../../members/facts/objects.ts';
-import { answer } from '../../../members/facts/observe.ts';
+import { answer } from '../../../members/runtime.ts';
 import { notesAnnotation } from '../../../members/state.ts';
 import { createObject, deleteObject } from '../../../members/steps/objects.ts';
 import { createRequest } from '../../../members/steps/requests.ts';

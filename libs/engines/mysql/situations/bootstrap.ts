@@ -1,10 +1,10 @@
 import { isEnding } from '../../../members/facts/facts.ts';
-import { memberName } from '../../../members/names.ts';
+import { memberName, recordNotes, type Situation } from '../../../members/index.ts';
 import { mendServices, mendUnformed } from '../../../members/objects/ensure.ts';
 import { notBegunWith } from '../../../members/situations/bootstrap.ts';
 import { seedNumbers } from '../../../members/state.ts';
-import { createMember, recordNotes, recordNumber } from '../../../members/steps/plan.ts';
-import { highestNumber, type Situation } from '../../../members/world.ts';
+import { createMember, recordNumber } from '../../../members/steps/plan.ts';
+import { highestNumber } from '../../../members/world.ts';
 import { isServing } from '../facts.ts';
 import { beginGroup, joinGroup, leaderWith } from '../steps/plan.ts';
 import { isLiving, type World } from '../topology.ts';

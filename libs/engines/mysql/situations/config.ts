@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Template } from '../../../members/rules.ts';
+import type { World as AnyWorld, Situation, Template } from '../../../members/index.ts';
 import { configTaken, hasEnded, takesConfig } from '../../../members/situations/config.ts';
-import type { World as AnyWorld, Situation } from '../../../members/world.ts';
 import { insteadOfFile, settingsIn, settingsText } from '../config.ts';
 import type { MysqlFacts, MysqlSaid } from '../facts.ts';
 import type { MysqlSpec } from '../resource.ts';

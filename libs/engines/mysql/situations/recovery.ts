@@ -1,7 +1,11 @@
 import { labels } from '../../../kube/object.ts';
-import type { PodFact } from '../../../members/facts/facts.ts';
-import { correctingDown, returning } from '../../../members/situations/quorum.ts';
-import type { Decided, Situation } from '../../../members/world.ts';
+import {
+  correctingDown,
+  type Decided,
+  type PodFact,
+  returning,
+  type Situation,
+} from '../../../members/index.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { includes } from '../gtids.ts';
 import { roles } from '../rules.ts';

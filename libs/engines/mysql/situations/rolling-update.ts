@@ -1,7 +1,7 @@
+import type { Situation } from '../../../members/index.ts';
 import { lossBy, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
 import { compareVersions } from '../../../members/spec/versions.ts';
 import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
-import type { Situation } from '../../../members/world.ts';
 import { handOver, leaveGroup } from '../steps/plan.ts';
 import { isLiving, type Living, type World } from '../topology.ts';
 

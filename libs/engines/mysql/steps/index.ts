@@ -1,14 +1,12 @@
 import type { Passwords } from '../../../members/auth/password.ts';
 import type { AccessChange } from '../../../members/auth/users.ts';
 import { takeConfig } from '../../../members/steps/config.ts';
-import { sharedSteps } from '../../../members/steps/table.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Connect, MysqlServer } from '../client/client.ts';
 import { changeBetween, takenBut } from '../config.ts';
 import { mysqlError } from '../errors.ts';
 import { isAlive, isServing, type ServerFact } from '../facts.ts';
-import { mysqlRules } from '../rules.ts';
 
 /** Steps on the servers themselves. Each looks at them again before it does anything. */
 
@@ -72,8 +70,6 @@ export function mysqlSteps(
   }
 
   return {
-    ...sharedSteps(mysqlRules),
-
     takeConfig: takeConfig(async (ip, text, signal, before) => {
       const passwords = passwordsOf(ip);
       const { values, restartFor } = changeBetween(before, text);

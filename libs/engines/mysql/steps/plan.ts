@@ -1,7 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { memberHost } from '../../../members/names.ts';
-import type { Notes } from '../../../members/state.ts';
-import { recordNotes } from '../../../members/steps/plan.ts';
+import { memberHost, type Notes, recordNotes } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { clientPort } from '../pod/start.ts';
 import { type Living, namesOf, type Server, type World } from '../topology.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectNats } from '@nats-io/transport-node';
-import type { Connection } from '../../../members/define-engine.ts';
 import { addressOf } from '../../../members/names.ts';
+import type { Connection } from '../../../members/runtime.ts';
 import { natsError } from '../errors.ts';
 import { ports, type Said, system } from '../rules.ts';
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberOptions } from '../../../members/auth/credentials.ts';
-import type { Connection } from '../../../members/define-engine.ts';
+import type { Connection } from '../../../members/client/member-client.ts';
 import type { AccessKeeper } from '../../../members/steps/users.ts';
 import { forAnyRole, ownRole, restoreRole } from '../account.ts';
 import { fileBytes } from '../backup/wal-files.ts';

@@ -1,12 +1,11 @@
-import { isKept } from '../../../members/facts/facts.ts';
-import { memberName } from '../../../members/names.ts';
+import { isKept, memberName, recordNotes, type Situation } from '../../../members/index.ts';
 import { mendServices, mendUnformed } from '../../../members/objects/ensure.ts';
 import { notBegunWith } from '../../../members/situations/bootstrap.ts';
 import { configTaken, hasEnded } from '../../../members/situations/config.ts';
 import { seedNumbers } from '../../../members/state.ts';
 import type { TakeConfig } from '../../../members/steps/config.ts';
-import { createMember, recordNotes, recordNumber } from '../../../members/steps/plan.ts';
-import { highestNumber, type Situation } from '../../../members/world.ts';
+import { createMember, recordNumber } from '../../../members/steps/plan.ts';
+import { highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { leaderAt } from '../steps/plan.ts';
 import { isLeading, type World } from '../topology.ts';

@@ -1,9 +1,8 @@
-import { memberNumber } from '../../../members/names.ts';
+import { memberNumber, recordNotes, type Situation } from '../../../members/index.ts';
 import { backToAnnotation } from '../../../members/state.ts';
-import { deletePod, recordNotes } from '../../../members/steps/plan.ts';
+import { deletePod } from '../../../members/steps/plan.ts';
 import { keepClaim } from '../../../members/storage/keep-until.ts';
 import { takeClaim } from '../../../members/storage/pvc-retention.ts';
-import type { Situation } from '../../../members/world.ts';
 import type { World } from '../topology.ts';
 import { majorOf, refused } from './upgrade.ts';
 

@@ -1,8 +1,7 @@
 import { labels } from '../../../kube/object.ts';
 import { signOfLife } from '../../../members/auth/refusals.ts';
+import { type Decided, giveRole, type Situation, takeRole } from '../../../members/index.ts';
 import { whyLeaving } from '../../../members/nodes/state.ts';
-import { giveRole, takeRole } from '../../../members/objects/role-labels.ts';
-import type { Decided, Situation } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { isAhead, type Position } from '../facts.ts';
 import { roles } from '../rules.ts';

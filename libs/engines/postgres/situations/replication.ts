@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isEnding } from '../../../members/facts/facts.ts';
+import type { Situation } from '../../../members/index.ts';
 import { renew } from '../../../members/situations/rolling-update.ts';
-import type { Situation } from '../../../members/world.ts';
 import { ownRole } from '../account.ts';
 import { nobodyEver, type ServerFact } from '../facts.ts';
 import { beginAnew, confirmationsFor, confirmBy, copiesSecured, follow, processOf } from '../steps/plan.ts';

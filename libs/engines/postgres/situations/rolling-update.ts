@@ -1,8 +1,8 @@
 import { isEnding } from '../../../members/facts/facts.ts';
+import type { Decided, Situation } from '../../../members/index.ts';
 import { staying } from '../../../members/nodes/state.ts';
 import { lossBy, type Renewal, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
 import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
-import type { Decided, Situation } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { handOver, restart, without } from '../steps/plan.ts';
 import { copying, isLeading, isLiving, type Server, type World } from '../topology.ts';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Decided } from '../../../members/world.ts';
+import type { Decided } from '../../../members/index.ts';
 import type { Condition, Step } from '../../../reconciler/contract.ts';
 import { memberSlotName, noSlotSync, type SlotSync } from '../slots.ts';
 import { processOf } from '../steps/plan.ts';

@@ -1,10 +1,16 @@
-import { memberName } from '../../../members/names.ts';
-import { giveRole, takeRole } from '../../../members/objects/role-labels.ts';
+import {
+  type Decided,
+  giveRole,
+  memberName,
+  recordNotes,
+  type Situation,
+  takeRole,
+} from '../../../members/index.ts';
 import { partsOf } from '../../../members/spec/versions.ts';
 import { deletions } from '../../../members/steps/deletions.ts';
-import { createMember, deletePod, recordNotes } from '../../../members/steps/plan.ts';
+import { createMember, deletePod } from '../../../members/steps/plan.ts';
 import { keepClaim } from '../../../members/storage/keep-until.ts';
-import { type Decided, highestNumber, type Situation } from '../../../members/world.ts';
+import { highestNumber } from '../../../members/world.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { longestWait } from '../config.ts';
 import { formedLine } from '../pod/files.ts';

@@ -2,12 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Passwords } from '../../../members/auth/password.ts';
 import type { AccessChange } from '../../../members/auth/users.ts';
 import { takeConfig } from '../../../members/steps/config.ts';
-import { sharedSteps } from '../../../members/steps/table.ts';
 import { changeAccess } from '../../../members/steps/users.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/contract.ts';
 import type { Connect, PostgresServer } from '../client/client.ts';
 import { type Confirming, locationOf, nobodyEver, type Position, type ServerFact } from '../facts.ts';
-import { postgresRules } from '../rules.ts';
 
 /** Steps on the servers themselves. Each looks at them again before it does anything. */
 
@@ -83,8 +81,6 @@ export function postgresSteps(
     );
 
   return {
-    ...sharedSteps(postgresRules),
-
     takeConfig: takeConfig((ip, text, signal) =>
       connect(ip, { timeoutMs, signal }).configure(text, passwordsOf(ip)?.password),
     ),

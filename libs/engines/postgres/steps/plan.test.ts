@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import type { Notes } from '../../../members/state.ts';
 import type { Confirming } from '../facts.ts';
+import type { Notes } from '../state.ts';
 import type { Living, World } from '../topology.ts';
 import { confirmBy, confirmingOf, leaderAt } from './plan.ts';
 

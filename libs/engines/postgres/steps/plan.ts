@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { memberHost } from '../../../members/names.ts';
-import { recordNotes } from '../../../members/steps/plan.ts';
+import { memberHost, recordNotes } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { Confirming, Position } from '../facts.ts';
 import { copying, isLeading, type Leader, type Living, type Server, type World } from '../topology.ts';

@@ -5,7 +5,7 @@ import { simulatedNode } from '../../../members/simulator/node.ts';
 import type { Engine, Plan } from '../../../reconciler/contract.ts';
 import { decide } from '../../../reconciler/decide.ts';
 import type { PostgresFacts } from '../facts.ts';
-import { postgresBy } from '../index.ts';
+import { engine as postgres } from '../index.ts';
 import { postgresSpec } from '../resource.ts';
 import { roles } from '../rules.ts';
 import { postgresLikeness } from '../simulator/simulator.ts';
@@ -27,7 +27,7 @@ export async function storyOf(
   });
   const node = simulatedNode('postgres', likeness);
   for (const secret of secrets) node.kube.put(resourceTypes.secret, secret);
-  const engine = postgresBy(likeness.connect) as Engine;
+  const engine = postgres.connectedTo(likeness.connect) as Engine;
   const type = resourceTypeOf(engine.resource);
   const { namespace, name } = key;
   node.kube.put(type, {

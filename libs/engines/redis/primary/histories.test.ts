@@ -7,7 +7,7 @@ import { type Stories, tellStories } from '../../../members/testing/random-histo
 import { restoredFrom } from '../../../members/testing/restored.ts';
 import { modeOf, onlyTls } from '../../../members/tls/modes.ts';
 import type { Engine } from '../../../reconciler/contract.ts';
-import { redisBy } from '../index.ts';
+import { engine as redis } from '../index.ts';
 import { type RedisSpec, redisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import { announced } from '../tls.ts';
@@ -45,7 +45,7 @@ const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
         .kept(resourceTypes.pod)
         .filter(({ metadata }) => metadata.labels?.[labels.role] === 'primary');
     return {
-      ...{ engine: redisBy(likeness.connect, node.nowMs) as Engine, node, spec },
+      ...{ engine: redis.connectedTo(likeness.connect, node.nowMs) as Engine, node, spec },
       annotations: isRestored ? restoredFrom : {},
       violations: () => [
         ...likeness.violations(),

@@ -1,6 +1,6 @@
+import type { Situation } from '../../../members/index.ts';
 import { staying } from '../../../members/nodes/state.ts';
 import type { Survives } from '../../../members/nodes/survival.ts';
-import type { Situation } from '../../../members/world.ts';
 import { whyHandOver } from '../nodes.ts';
 import { letLead } from './steps/plan.ts';
 import { copying, isLeading, type World } from './topology.ts';

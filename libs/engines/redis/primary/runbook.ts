@@ -1,25 +1,19 @@
-import { giveRole, takeRole } from '../../../members/objects/role-labels.ts';
-import { planBy } from '../../../members/plan.ts';
 import {
-  badName,
-  dataFound,
-  originDamaged,
-  paused,
-  predecessorLeft,
-} from '../../../members/situations/bootstrap.ts';
+  claimMissing,
+  giveRole,
+  imageCorrected,
+  opening,
+  planBy,
+  podFinished,
+  type Situation,
+  specCorrected,
+  takeRole,
+  versionCorrected,
+} from '../../../members/index.ts';
 import { certificateFirst } from '../../../members/situations/certificates.ts';
 import { configTaken } from '../../../members/situations/config.ts';
 import { passwordChanging, passwordMissing } from '../../../members/situations/password.ts';
-import {
-  claimMissing,
-  imageCorrected,
-  podFinished,
-  specCorrected,
-  versionCorrected,
-} from '../../../members/situations/pod-repair.ts';
-import { replacing } from '../../../members/situations/restore-in-place.ts';
-import { notesDamaged, notesLost, notesOutdated } from '../../../members/situations/state.ts';
-import { meanwhile, type Situation } from '../../../members/world.ts';
+import { meanwhile } from '../../../members/world.ts';
 import { kept } from '../ensure.ts';
 import type { RedisSaid } from '../facts.ts';
 import { whyIrreplaceable } from '../nodes.ts';
@@ -74,32 +68,41 @@ const found = (situations: Situation<World>[]): Situation<World>[] =>
 const takingOver = meanwhile<World>(primaryLost, podsMissing, correcting);
 
 const runbook: Situation<World>[] = [
-  ...[
-    paused,
-    badName,
-    predecessorLeft,
-    dataFound,
-    replacing,
-    notesDamaged,
-    notesLost,
-    notesOutdated(),
-    kindKeptUnformed,
-  ],
-  ...[
-    originDamaged,
-    certificateFirst,
-    notBegun,
-    passwordMissing,
-    accountChanged,
-    versionCorrected,
-    imageCorrected,
-    specCorrected,
-    claimMissing,
-  ],
+  ...opening({ after: { notesOutdated: kindKeptUnformed } }),
+  certificateFirst,
+  notBegun,
+  passwordMissing,
+  accountChanged,
+  versionCorrected,
+  imageCorrected,
+  specCorrected,
+  claimMissing,
   ...kept([turning, podFinished, allLost, leaderOutdated, takingOver]),
-  ...kept(found([joining, alone, accompanied, podsMissing, correcting, forming])),
-  ...kept(found([formed, switchover, versionProven, growing, leaving, configTaken])),
-  ...kept(found([passwordChanging, stranded, unready, turned, rolling, refused, kindKept, announced, well])),
+  ...kept(
+    found([
+      joining,
+      alone,
+      accompanied,
+      podsMissing,
+      correcting,
+      forming,
+      formed,
+      switchover,
+      versionProven,
+      growing,
+      leaving,
+      configTaken,
+      passwordChanging,
+      stranded,
+      unready,
+      turned,
+      rolling,
+      refused,
+      kindKept,
+      announced,
+      well,
+    ]),
+  ),
 ];
 
 /** Decides what to do for one primary with its replicas. Pure. */

@@ -1,7 +1,5 @@
 import { isBeforeChange } from '../../../members/facts/facts.ts';
-import { memberNumber } from '../../../members/names.ts';
-import type { Notes } from '../../../members/state.ts';
-import { type World as AnyWorld, claimOf, podOf } from '../../../members/world.ts';
+import { type World as AnyWorld, membersOf, type Notes } from '../../../members/index.ts';
 import type { RedisSaid } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';
 import { isLiving, type LivingNode, type Node, type Ring, type World as RingWorld } from '../topology.ts';
@@ -45,24 +43,17 @@ export const heardBy = (primary: Node | undefined, replicas: Node[]): Node | und
 type Seen = Pick<AnyWorld<RedisSpec, RedisSaid>, 'facts' | 'cluster' | 'pods' | 'claims'>;
 
 export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; replicas: Node[] } {
-  const { facts, cluster, pods, claims } = world;
-  const noted = facts.resource?.notes;
+  const noted = world.facts.resource?.notes;
   const leader = noted?.state === 'recorded' ? noted.notes.leader : undefined;
-  const numbers = [...pods, ...claims].flatMap(({ name }) => memberNumber(cluster.name, name) ?? []);
-  const found = [...new Set(numbers)]
-    .sort((a, b) => a - b)
-    .map((number): Node => {
-      const [pod, claim] = [podOf(world, number), claimOf(world, number)];
-      const name = `${cluster.name}-${number}`;
-      const answer = facts.members[name];
-      const said = answer?.ok ? answer.value : undefined;
-      return {
-        ...{ id: said?.id ?? name, name, number, pod, claim, said },
-        of: null,
-        slots: [],
-        isFailed: false,
-      };
-    });
+  const found = membersOf(world).map(
+    (member): Node => ({
+      id: member.said?.id ?? member.name,
+      ...member,
+      of: null,
+      slots: [],
+      isFailed: false,
+    }),
+  );
   const primary = found.find(({ claim }) => claim !== undefined && claim.uid === leader?.claim);
   const replicas = found.filter((node) => node !== primary);
   // Whatever it says itself: until it copies the one that is to lead, it is of no use.

@@ -1,4 +1,4 @@
-import type { Situation, World } from '../../../members/world.ts';
+import type { Situation, World } from '../../../members/index.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import type { RedisSaid } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';

@@ -1,9 +1,8 @@
-import { isKept } from '../../../members/facts/facts.ts';
+import { isKept, podOf, recordNotes } from '../../../members/index.ts';
 import { mendServices } from '../../../members/objects/ensure.ts';
 import { notBegunWith } from '../../../members/situations/bootstrap.ts';
 import { seedNumbers } from '../../../members/state.ts';
-import { createMember, recordNotes } from '../../../members/steps/plan.ts';
-import { podOf } from '../../../members/world.ts';
+import { createMember } from '../../../members/steps/plan.ts';
 import { countOf, slotCount } from '../facts.ts';
 import { assignSlots, fillSlots, meet, spreadSlots } from '../steps/plan.ts';
 import { isLiving, type LivingNode, namesOf, type RedisSituation, type World } from '../topology.ts';

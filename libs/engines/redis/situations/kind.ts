@@ -1,6 +1,5 @@
-import type { Facts } from '../../../members/facts/facts.ts';
+import type { World as AnyWorld, Facts, Situation } from '../../../members/index.ts';
 import { hasBegun } from '../../../members/state.ts';
-import type { World as AnyWorld, Situation } from '../../../members/world.ts';
 import { forPrimary } from '../config.ts';
 import type { RedisSaid } from '../facts.ts';
 import type { RedisSpec } from '../resource.ts';

@@ -1,4 +1,4 @@
-import { recordNotes } from '../../../members/steps/plan.ts';
+import { recordNotes } from '../../../members/index.ts';
 import { acceptLossAnnotation, type Blocked } from '../../../reconciler/blocked.ts';
 import { countOf, shortId, slotCount } from '../facts.ts';
 import { inherit } from '../steps/plan.ts';

@@ -1,4 +1,4 @@
-import { isKept } from '../../../members/facts/facts.ts';
+import { isKept } from '../../../members/index.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { countOf } from '../facts.ts';
 import { forget } from '../steps/plan.ts';

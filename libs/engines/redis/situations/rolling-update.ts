@@ -1,9 +1,9 @@
-import { isEnding, isFinished, isKept, type PodFact } from '../../../members/facts/facts.ts';
+import { isEnding, isFinished } from '../../../members/facts/facts.ts';
+import { type Decided, isKept, type PodFact, recordNotes } from '../../../members/index.ts';
 import { configTaken, hasEnded } from '../../../members/situations/config.ts';
 import { lossBy, type Renewal, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
 import { compareMinors, isSameVersion, minorOf } from '../../../members/spec/versions.ts';
-import { deleteUnused, recordNotes, setImage } from '../../../members/steps/plan.ts';
-import type { Decided } from '../../../members/world.ts';
+import { deleteUnused, setImage } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { handOver, spared } from '../steps/plan.ts';
 import { isLiving, type Node, namesOf, type RedisSituation, type Shard, type World } from '../topology.ts';

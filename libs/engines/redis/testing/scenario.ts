@@ -6,7 +6,7 @@ import { type Process, simulatedNode } from '../../../members/simulator/node.ts'
 import type { Engine, Plan, Step } from '../../../reconciler/contract.ts';
 import { decide } from '../../../reconciler/decide.ts';
 import type { Connect } from '../client/client.ts';
-import { redisBy } from '../index.ts';
+import { engine as redis } from '../index.ts';
 import { groupLikeness } from '../primary/simulator.ts';
 import { primaryRole } from '../primary/steps/plan.ts';
 import { redisSpec } from '../resource.ts';
@@ -42,7 +42,7 @@ export async function storyOf(
       node.kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === process.name),
     ) ?? start(process);
   const node = simulatedNode('redis', likeness);
-  const engine = redisBy(speaking(likeness.connect), node.nowMs) as Engine;
+  const engine = redis.connectedTo(speaking(likeness.connect), node.nowMs) as Engine;
   const type = resourceTypeOf(engine.resource);
   const { signal } = new AbortController();
   const { namespace, name } = key;

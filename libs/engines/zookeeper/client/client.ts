@@ -1,6 +1,6 @@
 import type { TrustedName } from '../../../members/auth/credentials.ts';
+import type { Connection, Connect as ConnectTo } from '../../../members/client/member-client.ts';
 import { openSocket } from '../../../members/client/socket.ts';
-import type { Connection, Connect as ConnectTo } from '../../../members/define-engine.ts';
 import { zookeeperError } from '../errors.ts';
 import { readServer, type ServerFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';

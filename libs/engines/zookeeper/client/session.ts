@@ -1,6 +1,5 @@
-import type { Socket } from 'node:net';
 import type { TrustedName } from '../../../members/auth/credentials.ts';
-import { openSocket } from '../../../members/client/socket.ts';
+import { framesOf, openSocket } from '../../../members/client/socket.ts';
 import { zookeeperError } from '../errors.ts';
 
 /**
@@ -57,12 +56,12 @@ export async function openSession(
   tls?: TrustedName,
 ): Promise<Session> {
   const socket = openSocket(host, port, signal, tls);
-  const replies = framesOf(socket);
+  const replies = framesOf(socket, 4);
   async function next(): Promise<Buffer> {
     const { value, done } = await replies.next();
     // A server without a majority hangs up.
     if (done) throw zookeeperError('ZOOKEEPER_UNREACHABLE', `${host} has closed the connection`);
-    return value;
+    return value.subarray(4);
   }
   let xid = 0;
   async function ask(type: number, body: Buffer, number = ++xid): Promise<Reply> {
@@ -90,17 +89,4 @@ export async function openSession(
     socket.destroy();
     throw error;
   }
-}
-
-async function* framesOf(socket: Socket): AsyncGenerator<Buffer, undefined> {
-  let left = Buffer.alloc(0);
-  for await (const block of socket) {
-    left = Buffer.concat([left, block as Buffer]);
-    while (left.length >= 4 && left.length >= 4 + left.readInt32BE(0)) {
-      const end = 4 + left.readInt32BE(0);
-      yield left.subarray(4, end);
-      left = left.subarray(end);
-    }
-  }
-  return undefined;
 }

@@ -1,4 +1,4 @@
-import type { Connect as ConnectTo } from '../../../members/define-engine.ts';
+import type { Connect as ConnectTo } from '../../../members/client/member-client.ts';
 import type { FamiliarLikeness } from '../../../members/simulator/forecast.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 import type { ZookeeperServer } from '../client/client.ts';

@@ -1,14 +1,8 @@
 import { passwordLine } from '../../../members/auth/password.ts';
-import { isKept, type PodFact } from '../../../members/facts/facts.ts';
+import { claimOf, isKept, type PodFact, recordNotes, type Situation } from '../../../members/index.ts';
 import { votersNotedBy } from '../../../members/situations/state.ts';
-import {
-  createMember,
-  deleteClaim,
-  deletePod,
-  recordNotes,
-  recordNumber,
-} from '../../../members/steps/plan.ts';
-import { claimOf, highestNumber, type Situation } from '../../../members/world.ts';
+import { createMember, deleteClaim, deletePod, recordNumber } from '../../../members/steps/plan.ts';
+import { highestNumber } from '../../../members/world.ts';
 import type { Step } from '../../../reconciler/contract.ts';
 import { nextNumber, voterLine } from '../ids.ts';
 import type { Reconfigure, Voteless } from '../steps/index.ts';

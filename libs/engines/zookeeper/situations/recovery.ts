@@ -1,11 +1,16 @@
-import { isDown, type PodFact } from '../../../members/facts/facts.ts';
-import { majorityOf, servesIn } from '../../../members/facts/serving.ts';
-import { memberName } from '../../../members/names.ts';
-import { renewing } from '../../../members/situations/ordered-set.ts';
-import { correctingDown } from '../../../members/situations/quorum.ts';
+import { isDown } from '../../../members/facts/facts.ts';
+import { servesIn } from '../../../members/facts/serving.ts';
+import {
+  correctingDown,
+  majorityOf,
+  memberName,
+  type PodFact,
+  renewing,
+  type Situation,
+} from '../../../members/index.ts';
 import { seedNumbers } from '../../../members/state.ts';
 import { createMember } from '../../../members/steps/plan.ts';
-import { type Situation, wantedNames } from '../../../members/world.ts';
+import { wantedNames } from '../../../members/world.ts';
 import { hasData, numberIn, type World } from '../topology.ts';
 
 /** Members that are away, and those whose data is gone. */

@@ -1,9 +1,7 @@
 import { labels } from '../../../../kube/object.ts';
 import { signOfLife } from '../../../../members/auth/refusals.ts';
+import { type Decided, giveRole, recordNotes, type Situation, takeRole } from '../../../../members/index.ts';
 import { mendServices } from '../../../../members/objects/ensure.ts';
-import { giveRole, takeRole } from '../../../../members/objects/role-labels.ts';
-import { recordNotes } from '../../../../members/steps/plan.ts';
-import type { Decided, Situation } from '../../../../members/world.ts';
 import type { Blocked } from '../../../../reconciler/blocked.ts';
 import { hasReturned, type Node, namesOf } from '../../topology.ts';
 import { lead, leaderAt, noteLeader, primaryRole, turnAway } from '../steps/plan.ts';

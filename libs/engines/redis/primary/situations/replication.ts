@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isEnding } from '../../../../members/facts/facts.ts';
+import type { Situation } from '../../../../members/index.ts';
 import { deleteClaim, deletePod } from '../../../../members/steps/plan.ts';
-import type { Situation } from '../../../../members/world.ts';
 import { spared } from '../../steps/plan.ts';
 import { leastNeeded, type Node, wantedNodes } from '../../topology.ts';
 import { aloneAs, copyPrimary, goOnAlone, needCopies, noteLeader } from '../steps/plan.ts';

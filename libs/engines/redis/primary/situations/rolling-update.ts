@@ -1,5 +1,5 @@
+import type { Situation } from '../../../../members/index.ts';
 import { renew } from '../../../../members/situations/rolling-update.ts';
-import type { Situation } from '../../../../members/world.ts';
 import { heldBack, renewalIn } from '../../situations/rolling-update.ts';
 import { spared } from '../../steps/plan.ts';
 import { letLead } from '../steps/plan.ts';

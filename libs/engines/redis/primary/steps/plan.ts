@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { giveRole, takeRole } from '../../../../members/objects/role-labels.ts';
-import { recordNotes } from '../../../../members/steps/plan.ts';
+import { giveRole, recordNotes, takeRole } from '../../../../members/index.ts';
 import type { Step } from '../../../../reconciler/contract.ts';
 import type { Node } from '../../topology.ts';
 import { copying, type Leader, type Server, type World } from '../topology.ts';

@@ -1,0 +1,33 @@
+import { z } from 'zod';
+import type { Notes as SharedNotes } from '../../members/index.ts';
+
+/** What Cassandra persists in the annotation `quorate.io/notes`, beside the shared fields. */
+export const cassandraState = z.object({
+  /** The host IDs in the ring, by member name. */
+  places: z
+    .record(
+      z.string(),
+      z.object({
+        id: z.string(),
+        /** The last address of the dead node that this member replaces, until it has joined. */
+        replaces: z.string().optional(),
+      }),
+    )
+    .optional(),
+  /** The member whose repair was started last, and when. */
+  repair: z
+    .object({
+      name: z.string(),
+      atMs: z.number().int(),
+      isOver: z.literal(true).optional(),
+      /** Members whose last repair did not finish within its turn. */
+      late: z.array(z.string()).optional(),
+    })
+    .optional(),
+  /** Members numbered below `after` run a cleanup, in order. Those up to `done` have finished. */
+  cleanup: z.object({ after: z.number().int(), done: z.number().int() }).optional(),
+  /** The member being decommissioned. */
+  leaving: z.string().optional(),
+});
+
+export type Notes = SharedNotes & z.infer<typeof cassandraState>;

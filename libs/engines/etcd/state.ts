@@ -1,0 +1,12 @@
+import { z } from 'zod';
+import type { Notes as SharedNotes } from '../../members/index.ts';
+
+/** What etcd persists in the annotation `quorate.io/notes`, beside the shared fields. */
+export const etcdState = z.object({
+  /** Every peer URL is https, so members that restart together need no plaintext listener. */
+  onlyTls: z.literal(true).optional(),
+  /** The member last defragmented, and when; kept until its database file has shrunk. */
+  defragmented: z.object({ name: z.string(), atMs: z.number().int() }).optional(),
+});
+
+export type Notes = SharedNotes & z.infer<typeof etcdState>;

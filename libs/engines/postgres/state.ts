@@ -1,0 +1,31 @@
+import { z } from 'zod';
+import type { Notes as SharedNotes } from '../../members/index.ts';
+import { storedNumber } from '../../members/state.ts';
+
+/** What PostgreSQL persists in the annotation `quorate.io/notes`, beside the shared fields. */
+export const postgresState = z.object({
+  /** In a major upgrade: the logical replica that will become the primary. It is not a member yet. */
+  successor: z
+    .object({
+      number: storedNumber,
+      version: z.string(),
+      /** The uid of the PVC of the primary that it subscribes to. */
+      of: z.string(),
+      /** When the old primary was fenced. From then on, either may be the primary. */
+      takingAtMs: z.number().int().optional(),
+      /** When a switchover was last abandoned. */
+      triedAtMs: z.number().int().optional(),
+    })
+    .optional(),
+  /** After a major upgrade: the members whose PVCs hold the old version's data, for a rollback. */
+  before: z
+    .object({
+      members: z.array(storedNumber),
+      version: z.string(),
+      atMs: z.number().int(),
+      leader: z.object({ name: z.string(), claim: z.string(), timeline: z.number().int().min(1) }),
+    })
+    .optional(),
+});
+
+export type Notes = SharedNotes & z.infer<typeof postgresState>;

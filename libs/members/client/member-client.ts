@@ -1,0 +1,66 @@
+import type { Answer } from '../../reconciler/contract.ts';
+import type { Credentials, MemberOptions } from '../auth/credentials.ts';
+import { answer } from '../facts/observe.ts';
+
+/** A connection to one member. Its calls reject if the member does not answer. */
+export interface Connection<Value> {
+  /** The member's state. Leave out counters and clocks, or the cluster is never idle. */
+  look(): Promise<Value>;
+  close?(): void;
+}
+
+/** Opens a connection. The signal aborts on timeout, and when the reconcile is cancelled. */
+export type Connect<Client> = (ip: string, signal: AbortSignal, credentials?: Credentials) => Client;
+
+/** How an engine talks to its members. Simulators and tests replace `connect`, and keep the rest. */
+export interface MemberClient<Open, Said> {
+  connect: Open;
+  /** Wraps `connect` so that it uses the credentials of each address. */
+  authenticated(connect: Open, credentials: ReadonlyMap<string, Credentials>): Open;
+  /** Reads one member's state. A failure is a result, not a rejection. */
+  ask(connect: Open, address: string, signal: AbortSignal): Promise<Said>;
+}
+
+/** A frozen member delays a reconcile by this much. */
+export const answerTimeoutMs = 1500;
+
+/** Opens a connection, reads the member's state, and closes it. */
+export const askOnce = <Value>(open: () => Connection<Value>): Promise<Answer<Value>> =>
+  answer(async () => {
+    const member = open();
+    return member.look().finally(() => member.close?.());
+  });
+
+type ValueOf<Client extends Connection<unknown>> = Awaited<ReturnType<Client['look']>>;
+
+/** For a driver that is cancelled through an AbortSignal. */
+export const memberClient = <Client extends Connection<unknown>>(
+  connect: Connect<Client>,
+): MemberClient<Connect<Client>, Answer<ValueOf<Client>>> => ({
+  connect,
+  authenticated: (open, credentials) => (ip, signal) => open(ip, signal, credentials.get(ip)),
+  ask: (open, ip, signal) =>
+    askOnce(
+      () =>
+        open(ip, AbortSignal.any([signal, AbortSignal.timeout(answerTimeoutMs)])) as Connection<
+          ValueOf<Client>
+        >,
+    ),
+});
+
+type ConnectWith<Options, Client> = (ip: string, options: Options) => Client;
+
+/** For a driver with timeouts of its own. `login` picks the credentials that it uses. */
+export const timedClient = <Client extends Connection<unknown>>(
+  connect: ConnectWith<MemberOptions, Client>,
+  login = ({ passwords, tls }: Credentials): Partial<MemberOptions> => ({
+    password: passwords?.members,
+    tls,
+  }),
+): MemberClient<ConnectWith<MemberOptions, Client>, Answer<ValueOf<Client>>> => ({
+  connect,
+  authenticated: (open, credentials) => (ip, options) =>
+    open(ip, { ...options, ...login(credentials.get(ip) ?? {}) }),
+  ask: (open, ip, signal) =>
+    askOnce(() => open(ip, { timeoutMs: answerTimeoutMs, signal }) as Connection<ValueOf<Client>>),
+});

@@ -1,0 +1,7 @@
+/** The part of what engines share that does I/O: for an engine's index.ts, client and steps. Public API, like index.ts. */
+
+export { type Connect, type Connection, memberClient, timedClient } from './client/member-client.ts';
+export { defineEngine, type EngineDefinition } from './define-engine.ts';
+export { answer } from './facts/observe.ts';
+export { lookAt } from './facts/poll.ts';
+export { anyProgram } from './simulator/any-program.ts';

@@ -1,0 +1,29 @@
+import type { Situation, World } from '../world.ts';
+import { badName, dataFound, originDamaged, paused, predecessorLeft } from './bootstrap.ts';
+import { replacing } from './restore-in-place.ts';
+import { notesDamaged, notesLost, notesOutdated } from './state.ts';
+
+const shared = {
+  paused,
+  badName,
+  predecessorLeft,
+  dataFound,
+  replacing,
+  notesDamaged,
+  notesLost,
+  notesOutdated: notesOutdated(),
+  originDamaged,
+};
+
+type ByName<Where> = Partial<Record<keyof typeof shared, Situation<Where>>>;
+
+/**
+ * How the runbook of a cluster with persisted state begins: whether it may be reconciled at all, and whether that state can be
+ * trusted. An engine may put a situation of its own `instead` of one of these, or `after` it.
+ */
+export const opening = <Where extends World>(
+  own: { instead?: ByName<Where>; after?: ByName<Where> } = {},
+): Situation<Where>[] =>
+  (Object.keys(shared) as (keyof typeof shared)[]).flatMap((name) =>
+    [own.instead?.[name] ?? shared[name], own.after?.[name] ?? []].flat(),
+  );

@@ -1,0 +1,14 @@
+/** `import … from 'quorate/sdk'`: all that an engine needs. See docs/development/outside-engines.md. */
+
+export * from '../members/index.ts';
+export * from '../members/runtime.ts';
+export type { Access, Copy, Copying } from '../reconciler/backup.ts';
+export type {
+  ActContext,
+  Answer,
+  ObserveContext,
+  Step,
+  StepAction,
+  StepOutcome,
+} from '../reconciler/contract.ts';
+export { z } from '../reconciler/zod.ts';

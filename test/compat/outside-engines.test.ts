@@ -1,0 +1,79 @@
+import assert from 'node:assert/strict';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { copyingOf } from '../../libs/engines/backups.ts';
+import { outsideEngines } from '../../libs/engines/outside.ts';
+import { anyProgram } from '../../libs/members/simulator/any-program.ts';
+import { simulatedNode } from '../../libs/members/simulator/node.ts';
+import { storyWith } from '../../libs/members/testing/scenario.ts';
+import { movedModules } from '../../libs/sdk/moved.ts';
+import { promised } from './surface.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-outside-'));
+after(() => rmSync(folder, { recursive: true }));
+
+const released = readFileSync('test/compat/idler-0.2.0.txt', 'utf8');
+const documented =
+  /^```js\n(.*?)^```$/ms.exec(readFileSync('docs/development/outside-engines.md', 'utf8'))?.[1] ?? '';
+
+function written(name: string, code: string): string {
+  const path = join(folder, `${name}.mjs`);
+  writeFileSync(path, code);
+  return path;
+}
+
+/** Runs a cluster of the engine in the simulator until it is idle. */
+async function run(name: string, code: string): Promise<ReturnType<typeof storyWith>> {
+  const [engine = assert.fail()] = await outsideEngines(written(name, code));
+  const story = storyWith(
+    engine,
+    simulatedNode(engine.name, anyProgram()),
+    engine.resource.spec.parse({}) as object,
+  );
+  await story.settle();
+  return story;
+}
+
+test('the example of release 0.2.0 runs as it was released', async () => {
+  assert.equal((await run('released', released)).pods().length, 2);
+});
+
+test('the loader resolves every promised import, and every moved module', async () => {
+  const imports = promised()
+    .filter((line) => line.startsWith('import '))
+    .map((line) => line.split(' '))
+    .map(([, path, name], index) => `import { ${name} as promised${index} } from '${path}';`);
+  const moved = Object.keys(movedModules).map((path) => `import 'quorate/libs/${path}';`);
+  await outsideEngines(written('imports', [...imports, ...moved, released].join('\n')));
+  for (const path of Object.keys(movedModules)) assert.ok(!existsSync(`libs/${path}`), `${path} is shadowed`);
+});
+
+/** Counts to 3 in the persisted state, which it can only do if each reconcile reads what the last one wrote. */
+const counting = `
+  import { recordNotes as record } from 'quorate/sdk';
+  const counting = {
+    reason: 'Counting',
+    decide(world) {
+      const { notes = { seeds: 2, lastNumber: 1, formed: true, version: world.wantedVersion } } = world;
+      const count = (notes.count ?? 0) + 1;
+      if (count <= 3) return { message: 'counting', steps: [record(world, { ...notes, count }, 'counting')] };
+    },
+  };`;
+
+for (const [name, code] of Object.entries({
+  defineEngine: documented.replace("name: 'idler',", '$& state: z.object({ count: z.number().optional() }),'),
+  engineFor: released,
+}))
+  test(`the own state of an engine made by ${name} survives`, async () => {
+    const story = await run(name, counting + code.replace('const runbook = [', '$& counting,'));
+    assert.equal(story.pods().length, 2);
+  });
+
+test('a backup pod finds the `copying` of an engine in QUORATE_ENGINES', async () => {
+  await assert.rejects(copyingOf('idler'), /no way to copy a cluster of idler/);
+  const code = documented.replace('defineEngine({', '$& copying: { smallest: { members: 1 } },');
+  process.env['QUORATE_ENGINES'] = written('copying', code);
+  assert.deepEqual((await copyingOf('idler')).smallest, { members: 1 });
+});
