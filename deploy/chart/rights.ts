@@ -3,7 +3,6 @@ import { type ResourceType, resourceTypes } from '../../libs/kube/object.ts';
 import { backupResource } from '../../libs/members/backup/backup-resource.ts';
 import { restoreResource } from '../../libs/members/backup/restore-resource.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
-import { definitionsOf } from '../../libs/reconciler/definitions.ts';
 
 /** What each service may do to the objects of all engines, as templates of the chart. What else it may stands in its own template. */
 
@@ -57,7 +56,7 @@ const outsideRules: Record<string, Rule[]> = {
     },
   ],
   'worker.engineRules': [
-    ...rulesFor(outside, ['get', 'list', 'patch']),
+    ...rulesFor(outside, ['create', 'get', 'list', 'patch']),
     ...rulesFor(outside, ['update'], '/finalizers'),
   ],
   'console.engineRules': rulesFor(outside, ['list', 'watch']),
@@ -79,15 +78,13 @@ export function rightsTemplates(engines: readonly Engine[]): string {
   ];
   const made = [...engines.flatMap(({ creates = [] }) => creates), backupResource, restoreResource];
   const owned: ResourceType[] = engines.flatMap((engine) => engine.owned);
-  const definitions = definitionsOf(engines);
-  const related = definitions.filter((each) => !kinds.some((kind) => kind === each));
   return [
     '{{/* Generated from the list of engines by "npm run generate". */}}\n',
-    template('watcher.engineRules', [...rulesFor([...definitions, ...owned], ['list', 'watch'])]),
+    template('watcher.engineRules', [...rulesFor([...kinds, ...owned], ['list', 'watch'])]),
     template('watcher.definitionRules', [
       {
         ...{ apiGroup: 'apiextensions.k8s.io', resources: ['customresourcedefinitions'], verbs: ['get'] },
-        resourceNames: definitions.map(({ plural, group }) => `${plural}.${group}`),
+        resourceNames: kinds.map(({ plural, group }) => `${plural}.${group}`),
         why: 'To see at the start that its kinds are installed, in a version that says all it needs.',
       },
     ]),
@@ -107,8 +104,6 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         ...{ apiGroup: 'quorate.io', resources: ['backups', 'restores'], verbs: ['delete'] },
         why: 'Of backups whose files were deleted by their age, and of drills that are over.',
       },
-      ...rulesFor(related, ['list']),
-      ...rulesFor(related, ['patch'], '/status', 'To note that their work begins, before it does.'),
       ...rulesFor(
         ...([kinds, ['update'], '/finalizers'] as [typeof kinds, string[], string]),
         "Where the API server checks who may block an owner's deletion, as on OpenShift.",

@@ -28,13 +28,6 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   owned: ResourceType[];
   /** The kinds of other engines whose resources its steps create. */
   creates?: ResourceDefinition[];
-  /**
-   * Other custom resources that say what is to be done with a cluster, e.g. back it up. Each change of one wakes the pass of
-   * its cluster, which looks for them in `observe`. What takes hours is begun by a short step, and later passes ask about it.
-   * A step writes their status, and first of all that the work begins: whoever comes next goes on from there. The observer
-   * could not, because it writes later, and without the cluster's lock.
-   */
-  related?: Related[];
   observe(context: ObserveContext): Promise<Facts>;
   /** The fields of the spec that hold commands which `observe` runs in pods. An edit of them is not run before it is applied. */
   commandFields?: string[];
@@ -60,13 +53,6 @@ export interface Engine<Spec = unknown, Facts = unknown> {
   copying?: Copying;
   /** For `quorate up --example`. */
   example?: Example;
-}
-
-/** A kind whose objects each belong to a cluster. More than one engine may name it. */
-export interface Related {
-  resource: ResourceDefinition;
-  /** The name of the cluster in the object's namespace, the same for life; `undefined` where it is none of this engine. */
-  clusterOf(object: KubeObject): string | undefined;
 }
 
 /** How to ask the members of a cluster at rest whether they are as they were. */

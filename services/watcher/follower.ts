@@ -156,7 +156,7 @@ export function createFollower(options: FollowerOptions): Follower {
           kube,
           type: kind.type,
           ...(namespace === undefined ? {} : { namespace }),
-          ...(kind.engine === undefined && !kind.related ? { labels: ours } : {}),
+          ...(kind.engine === undefined ? { labels: ours } : {}),
           ...(silenceMs === undefined ? {} : { silenceMs }),
           log,
           outage,

@@ -1,3 +1,4 @@
+import { cycleFindings } from './cycles.ts';
 import { importFindings } from './imports.ts';
 import { nameFindings } from './names.ts';
 import { placeFindings } from './places.ts';
@@ -6,7 +7,9 @@ import { readShipped, readSources } from './sources.ts';
 
 /** The rules of the project that no linter knows. Prints each finding and fails if there is one. */
 const files = readSources();
-const findings = [importFindings, nameFindings, placeFindings, purityFindings].flatMap((find) => find(files));
+const findings = [cycleFindings, importFindings, nameFindings, placeFindings, purityFindings].flatMap(
+  (find) => find(files),
+);
 findings.push(...nameFindings(readShipped()));
 for (const finding of findings) console.error(finding);
 if (findings.length > 0) process.exit(1);

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { sumOf } from '../support/metrics.ts';
 import { until } from '../support/wait.ts';
-import { chore, choreType, configMapType, toy, toyType } from './engine/resource.ts';
+import { configMapType, toy, toyType } from './engine/resource.ts';
 import { openStand } from './open-stand.ts';
-import type { Work } from './processes/members.ts';
 import { createStorm } from './storm.ts';
 
 /**
@@ -70,38 +69,4 @@ test('a write of a frozen worker arrives when another has gone on: it changes no
   await until('the late write has arrived', () => performance.now() > writtenMs + lateMs + 500);
   frozen.kill('SIGCONT');
   assert.equal((await holds('third')).resourceVersion, resourceVersion);
-});
-
-test('what takes long is begun once and one after the other, though the workers are killed in between', async () => {
-  const { kube, membersUrl } = stand;
-  const memberUrl = `${membersUrl}/busy`;
-  const works = async () => (await (await fetch(`${memberUrl}/chores`)).json()) as Work[];
-  const phases = async () =>
-    (await kube.list(choreType, { namespace: 'default' })).items.map(
-      (each) => (each['status'] as { phase?: string } | undefined)?.phase,
-    );
-  const noteCount = async () =>
-    sumOf(await stand.apiMetrics(), 'apiserver_request_total', (labels) => /chores.*PATCH/.test(labels));
-  const killWorkers = () => ['worker-1', 'worker-2'].forEach(kill);
-  // A note is on its way for so long that its worker is killed meanwhile: it arrives, and nothing begins.
-  await stand.setApiFaults([{ verb: 'patch', resource: 'chores/status', delayMs: 1000 }]);
-  // Nothing but a Chore leads to another pass.
-  const lookAgainMs = 24 * 3_600_000;
-  await kube.create(toyType, toy('default', 'busy', { memberUrl, hasChores: true, lookAgainMs }));
-  for (const [index, name] of ['first', 'second', 'third'].entries()) {
-    const before = await noteCount();
-    await kube.create(choreType, chore('default', name, { toy: 'busy', takesMs: 1000 }));
-    await until(`a note on ${name} is on its way`, async () => (await noteCount()) > before);
-    killWorkers();
-    await until(`${name} has begun`, async () => (await works()).length > index);
-    killWorkers();
-  }
-  await until('all are done', async () => (await phases()).every((phase) => phase === 'Done'));
-  const done = await works();
-  assert.deepEqual(
-    done.map(({ beginCount }) => beginCount),
-    [1, 1, 1],
-  );
-  for (const [index, { beganMs }] of done.entries())
-    assert.ok(index === 0 || beganMs >= (done[index - 1]?.endsMs ?? 0), 'two were under way at once');
 });

@@ -7,7 +7,6 @@ import { observedStatus } from '../../../libs/reconciler/status.ts';
 export const toySpec = z.object({
   value: z.string().default('').describe('What the ConfigMap holds.'),
   memberUrl: z.string().optional().describe('Where the member answers; without it, there is none.'),
-  hasChores: z.boolean().default(false).describe('Whether it looks for Chores.'),
   lookAgainMs: z.number().int().default(10_000).describe('How soon to look at the member again.'),
 });
 
@@ -36,36 +35,6 @@ export const toy = (namespace: string, name: string, spec: z.input<typeof toySpe
   ...{ apiVersion: apiVersionOf(toyType), kind: toyType.kind },
   ...{ metadata: { namespace, name }, spec },
 });
-
-/** Something that the member of a Toy is to do, and that takes long. */
-export const choreSpec = z.object({
-  toy: z.string().describe('The name of the Toy.'),
-  takesMs: z.number().int().describe('How long it takes.'),
-});
-
-export const choreResource = {
-  group: 'test.quorate.io',
-  version: 'v1',
-  kind: 'Chore',
-  plural: 'chores',
-  singular: 'chore',
-  shortNames: [],
-  description: 'Something that a Toy is to do, and that takes long.',
-  spec: choreSpec,
-  status: z.object({ phase: z.enum(['Begun', 'Done']).optional().describe('How far it is.') }),
-  printerColumns: [],
-} satisfies ResourceDefinition;
-
-export const choreType: ResourceType = resourceTypeOf(choreResource);
-
-export const chore = (namespace: string, name: string, spec: z.infer<typeof choreSpec>): KubeObject => ({
-  ...{ apiVersion: apiVersionOf(choreType), kind: choreType.kind },
-  ...{ metadata: { namespace, name }, spec },
-});
-
-/** The Toy that it belongs to. */
-export const toyOf = (chore: KubeObject): string | undefined =>
-  (chore['spec'] as z.infer<typeof choreSpec> | undefined)?.toy;
 
 export const configMapType: ResourceType = {
   group: '',

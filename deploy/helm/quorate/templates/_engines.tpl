@@ -104,7 +104,7 @@
 {{- range .Values.engines }}
 - apiGroups: [{{ .group }}]
   resources: [{{ .plural }}]
-  verbs: [get, list, patch]
+  verbs: [create, get, list, patch]
 - apiGroups: [{{ .group }}]
   resources: [{{ .plural }}/finalizers]
   verbs: [update]
