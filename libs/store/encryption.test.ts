@@ -64,3 +64,21 @@ test('what is cut off, changed or moved is noticed', async () => {
   changed[start + 100] = (changed[start + 100] ?? 0) ^ 1;
   await refuses(changed, 'BACKUP_DAMAGED');
 });
+
+test('what release 0.2.0 encrypted with its own implementation still opens', async () => {
+  const itsKey = 'AGE-SECRET-KEY-1JFQNLF7E92GCRN55YYN9DEHWYUH5TLNYNL4W63RF6JJZUCYJYYYQSXARKD';
+  const stored =
+    'YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSBia0RBZ1FIRWhvcXJpK2toTlhCRWUvb0h4Nmdsalp2ckNhK2RVN0lVT2pZCjl6VVUrYkdqSnd3N3pVRzRWTnpUZS9RQ0NoZ2FUYTBwVE9tK0NLYWsycjgKLS0tIExDSDU2RllCcVZHcTBibXBMckN4RTRObnduS3BSNGFTTDUyWGF0cUpWYzAKuVK1kQ0c923kDn2dfiA5vZso2LWEeuLcDOFB90DFwvVUPix/RVNV6Kjbv1AuzYf0';
+  assert.equal(String(await through(Buffer.from(stored, 'base64'), decrypting(itsKey))), 'written by 0.2.0');
+});
+
+test('a source that fails is not reported as damage', async () => {
+  const failing = async function* () {
+    yield encrypted.subarray(0, 100_000);
+    throw new Error('connection reset');
+  };
+  await assert.rejects(
+    pipeline(failing, decrypting(key), (source) => buffer(source as Readable)),
+    /connection reset/,
+  );
+});

@@ -10,9 +10,9 @@ import type { Manifest } from '../../libs/members/backup/manifest.ts';
 import type { LogBlock, LogPlace, WrittenLog } from '../../libs/reconciler/backup.ts';
 import { folderStore } from '../../libs/store/folder.ts';
 import type { Store } from '../../libs/store/store.ts';
+import { cipherOf } from './cipher.ts';
 import { keepLog } from './keep-log.ts';
 import { fetchLog, findLog } from './read-log.ts';
-import { cipherOf } from './secrets.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'quorate-log-'));
 after(() => rm(folder, { recursive: true, force: true }));

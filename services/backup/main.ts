@@ -37,7 +37,7 @@ import { sayNeeded } from './needed.ts';
 import { readManifest, verifyBackup } from './read.ts';
 import { readData } from './read-data.ts';
 import { checkRoom, fetchLog, findLog, verifyLog } from './read-log.ts';
-import { cipherOf, entriesIn } from './secrets.ts';
+import { entriesIn } from './secrets.ts';
 import { databasesOf, take } from './take.ts';
 
 /**
@@ -183,7 +183,8 @@ const tlsIn = (entries: Record<string, string>, files: CertificateFiles): Access
 
 const placeOf = async (job: Pick<BackupSource, 'to' | 'isEncrypted'> & { folder?: string }) => ({
   store: await storeOf(job),
-  cipher: job.isEncrypted ? cipherOf(entriesIn(folders.encryption)) : undefined,
+  // Loading age takes 0.15 s of CPU.
+  cipher: job.isEncrypted ? (await import('./cipher.ts')).cipherOf(entriesIn(folders.encryption)) : undefined,
 });
 
 /** Until 0.2.0 Kubernetes made `$` of `$$` in a job, so older backups are under that name. */

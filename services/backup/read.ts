@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Readable, Transform, Writable } from 'node:stream';
+import type { Duplex, Readable, Writable } from 'node:stream';
 import { Writable as Sink } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
@@ -12,8 +12,8 @@ import type { Store } from '../../libs/store/store.ts';
 
 /** How backups are hidden from whoever has the store. */
 export interface Cipher {
-  encrypt(): Transform;
-  decrypt(): Transform;
+  encrypt(): Duplex;
+  decrypt(): Duplex;
 }
 
 /** The manifest of the backup in this folder. Throws BACKUP_MISSING where there is none, BACKUP_DAMAGED where it is not one, and FORMAT_NEWER. */

@@ -1,8 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { encryptionKey } from '../../libs/members/backup/job.ts';
-import { decrypting, encrypting } from '../../libs/store/encryption.ts';
-import type { Cipher } from './read.ts';
 
 /** The entries of a Secret that is mounted here, byte for byte, as members and workers read them. None if it is not mounted. */
 export function entriesIn(folder: string): Record<string, string> {
@@ -10,9 +7,4 @@ export function entriesIn(folder: string): Record<string, string> {
   // Kubernetes puts the files into a hidden folder beside the links that lead to them.
   const names = readdirSync(folder).filter((name) => !name.startsWith('..'));
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
-}
-
-export function cipherOf(entries: Record<string, string>): Cipher {
-  const key = entries[encryptionKey]?.trimEnd() ?? '';
-  return { encrypt: () => encrypting(key), decrypt: () => decrypting(key) };
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { PassThrough, type Readable, Transform } from 'node:stream';
+import { type Duplex, PassThrough, type Readable, Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { isError, messageOf, QuorateError } from '../../libs/errors/catalogue.ts';
 import type { TakeJob, Taken } from '../../libs/members/backup/job.ts';
@@ -140,7 +140,7 @@ async function keep(
     },
   });
   const outgoing = new PassThrough();
-  const chain: [Readable, ...Transform[]] = [open(), measure, ...(cipher ? [cipher.encrypt()] : [])];
+  const chain: [Readable, ...Duplex[]] = [open(), measure, ...(cipher ? [cipher.encrypt()] : [])];
   // Who reads a broken stream hears of it, and so does who waits for the whole.
   const [copied, written] = await Promise.allSettled([
     pipeline([...chain, outgoing], { signal }),
