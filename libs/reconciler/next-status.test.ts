@@ -165,8 +165,8 @@ test('an answer that no retry changes blocks, one that may pass says nothing abo
 test('who refused a write is named: a quota, a rule of the cluster, or a webhook, also one that only cannot be asked', () => {
   const refusals = [
     ['KUBE_QUOTA_EXCEEDED', false, 'QuotaExceeded', /raise the named ResourceQuota/],
-    ['KUBE_ADMISSION_REFUSED', false, 'AdmissionRefused', /named webhook, limit range or security policy/],
-    ['KUBE_WEBHOOK_FAILED', true, 'WebhookFailed', /bring the named webhook back/],
+    ['KUBE_ADMISSION_REFUSED', false, 'AdmissionRefused', /named webhook, LimitRange or security policy/],
+    ['KUBE_WEBHOOK_FAILED', true, 'WebhookFailed', /restore the named webhook/],
   ] as const;
   for (const [code, retryable, reason, action] of refusals) {
     const error = { code, message: 'the words of the API', retryable };

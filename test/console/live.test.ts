@@ -7,8 +7,8 @@ import { after, type TestContext, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { Redis } from 'ioredis';
 import type { Page } from 'playwright-core';
-import { servers as etcd } from '../../libs/engines/etcd/sandbox-programs.ts';
-import { servers as redis } from '../../libs/engines/redis/sandbox-programs.ts';
+import { servers as etcd } from '../../libs/engines/etcd/local-programs.ts';
+import { servers as redis } from '../../libs/engines/redis/local-programs.ts';
 import type { Foreseen } from '../../libs/inspect/forecast/forecast.ts';
 import { startStack } from '../../services/cli/processes/stack.ts';
 import { findPrograms } from '../../services/cli/toolchain/find.ts';
@@ -223,9 +223,9 @@ test('it follows live, and after its server was away; a click tells what "quorat
   await page.evaluate('window.isSamePage = true');
   way.isCut = true;
   for (const socket of way.sockets) socket.destroy();
-  await page.getByText('the console does not answer').first().waitFor();
+  await page.getByText('the console is unreachable').first().waitFor();
   way.isCut = false;
-  await page.getByText('the console does not answer').first().waitFor({ state: 'detached' });
+  await page.getByText('the console is unreachable').first().waitFor({ state: 'detached' });
 
   await kubectl.run('delete', 'pod', 'orders-2', '--wait=false');
   await button(page, /^orders-4: ready, follower/).waitFor();

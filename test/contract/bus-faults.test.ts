@@ -203,9 +203,7 @@ test("somebody else's stream EVENTS is left as it is, and Quorate goes on under 
     return () => log;
   };
   const log = start('');
-  await until('it says why', () =>
-    /somebody else has a NATS stream of that name: EVENTS.*NATS_STREAM_PREFIX/.test(log()),
-  );
+  await until('it says why', () => /was not created by Quorate: EVENTS.*NATS_STREAM_PREFIX/.test(log()));
   assert.deepEqual(await streams.names().next(), ['EVENTS']);
   start('QUORATE_');
   await until('it has its streams', async () => (await streams.names().next()).length === 4);

@@ -116,7 +116,7 @@ describe('backups', () => {
     await until('it is damaged', hasEnded, limitMs);
     await own('Restore', 'damaged', { backup: 'damaged', cluster: { name: 'never' } });
     const words = () => conditionOf(seen.watched.resource('never'), 'Degraded')?.message ?? '';
-    await until('the new cluster says why', () => /not as it was kept/.test(words()), limitMs);
+    await until('the new cluster says why', () => /the backup is corrupt/.test(words()), limitMs);
     await stage.kubectl('delete', 'etcd', 'never', '--wait=false');
     await own('Restore', 'refused', { backup: 'damaged', cluster: { name: 'kept', replace: true } });
     const refused = async () => conditionOf(await stage.get('restores.quorate.io', 'refused'), 'Complete');

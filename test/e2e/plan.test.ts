@@ -136,7 +136,7 @@ async function foreseeThenApply(
   const known = watched.decisions(cluster.name).length;
   const passes = () => watched.decisions(cluster.name).slice(known);
   const applied = await quorate(['apply', '--yes', '-f', '-'], manifest);
-  if (/would be done now|do not answer here/.test(applied.said)) return undefined;
+  if (/plan has changed since it was shown|do not answer here/.test(applied.said)) return undefined;
   const { size, currentVersion } = statusOf(await stage.get('etcd', cluster.name));
   await cluster.until('a pass finds all well', () => {
     const last = passes().at(-1);

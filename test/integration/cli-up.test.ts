@@ -23,7 +23,7 @@ test('up brings the example to Available, refuses a second run, mends what dies 
 
   const second = quorate(t, ['up', '--dir', dir]);
   assert.equal(await second.exited, 1);
-  assert.match(second.output, new RegExp(`runs in this folder already: process ${run.child.pid} `));
+  assert.match(second.output, new RegExp(`already running in this folder: process ${run.child.pid} `));
 
   // On a busy machine the members may just elect anew, or NATS be late with what the last pass found, which it says.
   await until('it tells the role of each member', async () => {

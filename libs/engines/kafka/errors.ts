@@ -4,12 +4,8 @@ import { entry, errorsOf } from '../../errors/catalogue.ts';
 export const { make: kafkaError, is: isKafkaError } = errorsOf({
   KAFKA_UNREACHABLE: entry(
     true,
-    'the Kafka server did not answer',
-    'Check that the member runs and that its ports can be reached; Quorate keeps trying.',
+    'the Kafka server is unreachable',
+    'Check that the member is running and its ports are reachable. Quorate retries.',
   ),
-  KAFKA_REFUSED: entry(
-    true,
-    'the Kafka server refused the request',
-    "Read the reason, which is Kafka's own; Quorate looks again, and keeps trying.",
-  ),
+  KAFKA_REFUSED: entry(true, 'the Kafka server refused the request', "See Kafka's message. Quorate retries."),
 });

@@ -4,24 +4,20 @@ import { entry, errorsOf } from '../../errors/catalogue.ts';
 const entries = {
   MONGODB_UNREACHABLE: entry(
     true,
-    'the MongoDB server did not answer',
-    'Check that the member runs and that its port can be reached; Quorate keeps trying.',
+    'the MongoDB server is unreachable',
+    'Check that the member is running and its port is reachable. Quorate retries.',
   ),
   MONGODB_BUSY: entry(
     true,
-    'the MongoDB server cannot do it yet',
-    'Nothing: Quorate looks again, and tries it where it is still to be done.',
+    'the MongoDB server is not ready for the request',
+    'No action needed: Quorate retries.',
   ),
   MONGODB_LOGIN_REFUSED: entry(
     true,
-    'the MongoDB member refused the key of its replica set',
-    'Check that the Secret <name>-password is as Quorate made it.',
+    'MongoDB keyfile authentication failed',
+    'Check that the Secret <name>-password is unchanged.',
   ),
-  MONGODB_REFUSED: entry(
-    false,
-    'the MongoDB server refused the request',
-    "Read the reason, which is MongoDB's own message.",
-  ),
+  MONGODB_REFUSED: entry(false, 'the MongoDB server refused the request', "See MongoDB's message."),
 };
 
 export const { make: mongoError, is: isMongoError } = errorsOf(entries);

@@ -4,29 +4,29 @@ import { entry, errorsOf } from '../../errors/catalogue.ts';
 const entries = {
   MYSQL_UNREACHABLE: entry(
     true,
-    'the MySQL server did not answer',
-    'Check that the member runs and that its port can be reached; Quorate keeps trying.',
+    'the MySQL server is unreachable',
+    'Check that the member is running and its port is reachable. Quorate retries.',
   ),
   MYSQL_LOGIN_REFUSED: entry(
     true,
     "the MySQL server refused Quorate's login",
-    "Leave the account 'quorate' as it is. Each member puts it back when it starts.",
+    "Do not change the account 'quorate'. The primary's pod restores it.",
   ),
-  MYSQL_TOO_BUSY: entry(true, 'the MySQL server has no connection left', 'Raise max_connections in my.cnf.'),
-  MYSQL_REFUSED: entry(
-    false,
-    'the MySQL server refused the request',
-    "Read the reason, which is MySQL's own message.",
+  MYSQL_TOO_BUSY: entry(
+    true,
+    'the MySQL server has too many connections',
+    'Raise max_connections in my.cnf.',
   ),
+  MYSQL_REFUSED: entry(false, 'the MySQL server refused the request', "See MySQL's message."),
   MYSQL_NOT_MOVED: entry(
     true,
-    'the member could not join its group, or leave it',
-    "Read the member's own log if it lasts; Quorate keeps trying.",
+    'the member could not join or leave the replication group',
+    "Quorate retries. If it persists, read the member's log.",
   ),
   MYSQL_DIVERGED: entry(
     false,
-    'the member has transactions that its group lacks, so it cannot join it',
-    'Save what you need of them. Then delete its pod and its claim: another member takes its place.',
+    'the member has errant transactions and cannot join the group',
+    'Save the data that you need. Then delete its pod and PVC to replace it.',
   ),
 };
 

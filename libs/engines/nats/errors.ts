@@ -5,16 +5,16 @@ export const { make: natsError } = errorsOf({
   NATS_REFUSED: entry(
     false,
     'the NATS server refused the request',
-    'Read the reason. A stream finds no peers where it has more replicas than there would be members: give it fewer.',
+    "See the server's message. If a stream finds no peers, lower its replica count.",
   ),
   NATS_COPY_BROKEN: entry(
     true,
-    'a stream of NATS was not copied to its end',
-    'See that the members are well; Quorate tries again.',
+    'the transfer of a NATS stream was interrupted',
+    'Check that the members are healthy. Quorate retries.',
   ),
   NATS_SNAPSHOT_REFUSED: entry(
     false,
-    'the NATS server does not take a stream of the backup',
-    'Read the reason. Restore with the version, the size of volumes and the number of members that the backup was made with.',
+    'the NATS server rejected a stream of the backup',
+    'Restore with the version, volume size and member count of the original cluster.',
   ),
 });

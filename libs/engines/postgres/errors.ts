@@ -4,24 +4,20 @@ import { entry, errorsOf } from '../../errors/catalogue.ts';
 const entries = {
   POSTGRES_UNREACHABLE: entry(
     true,
-    'the PostgreSQL server did not answer',
-    'Check that the member runs and that its port can be reached; Quorate keeps trying.',
+    'the PostgreSQL server is unreachable',
+    'Check that the member is running and its port is reachable. Quorate retries.',
   ),
   POSTGRES_LOGIN_REFUSED: entry(
     true,
     "the PostgreSQL server refused Quorate's login",
-    'Leave the role quorate-admin as it is. The primary puts it back within seconds if the role postgres may log in.',
+    'Do not change the role quorate-admin. The primary restores it within seconds if the role postgres can log in.',
   ),
   POSTGRES_TOO_BUSY: entry(
     true,
-    'the PostgreSQL server has no connection left',
-    'Let applications connect as no superuser: the last connections are reserved for those.',
+    'the PostgreSQL server has too many connections',
+    'Do not connect applications as a superuser: they use up the reserved connections.',
   ),
-  POSTGRES_REFUSED: entry(
-    false,
-    'the PostgreSQL server refused the request',
-    "Read the reason, which is PostgreSQL's own message.",
-  ),
+  POSTGRES_REFUSED: entry(false, 'the PostgreSQL server refused the request', "See PostgreSQL's message."),
 };
 
 export const { make: postgresError, is: isPostgresError } = errorsOf(entries);

@@ -4,28 +4,24 @@ import { entry, errorsOf, messageOf, type QuorateError } from '../../errors/cata
 const entries = {
   REDIS_UNREACHABLE: entry(
     true,
-    'the Redis node did not answer',
-    'Check that the member runs and that its port can be reached; Quorate keeps trying.',
+    'the Redis node is unreachable',
+    'Check that the member is running and its port is reachable. Quorate retries.',
   ),
   REDIS_LOGIN_REFUSED: entry(
     true,
     "the Redis node refused Quorate's password",
-    'Put back the password of the user default, or delete the pod. To change it, use spec.password.secret.',
+    'Restore the password of the user default, or delete the pod. To change it, use spec.password.secret.',
   ),
   REDIS_TOO_BUSY: entry(
     true,
-    'the Redis node runs a long script, or has no connection left',
-    'Wait, or end the script with SCRIPT KILL; raise maxclients in spec.config.',
+    'the Redis node is busy with a script, or has reached maxclients',
+    'Wait, run SCRIPT KILL, or raise maxclients in spec.config.',
   ),
-  REDIS_REFUSED: entry(
-    false,
-    'the Redis node refused the request',
-    "Read the reason, which is Redis' own message.",
-  ),
+  REDIS_REFUSED: entry(false, 'the Redis node refused the request', 'See the Redis error message.'),
   REDIS_NOT_COPIED: entry(
     true,
-    'the data of Redis could not be copied',
-    'Quorate tries again. A backup needs a primary of each shard that answers, and no slots that are being moved.',
+    'the Redis backup failed',
+    'Quorate retries. A backup needs a reachable primary in each shard, and no slot migration.',
   ),
 };
 

@@ -4,22 +4,18 @@ import { entry, errorsOf } from '../../errors/catalogue.ts';
 export const { make: zookeeperError, is: isZookeeperError } = errorsOf({
   ZOOKEEPER_UNREACHABLE: entry(
     true,
-    'the ZooKeeper server did not answer',
-    'Check that the member runs and that its port can be reached; Quorate keeps trying.',
+    'the ZooKeeper server is unreachable',
+    'Check that the member is running and its port is reachable. Quorate retries.',
   ),
   ZOOKEEPER_LEADERLESS: entry(
     true,
-    'the ZooKeeper server runs and has found no majority yet',
-    'Wait for an election, or bring back the members that are missing.',
+    'the ZooKeeper server has no quorum',
+    'Wait for the election, or bring the missing members back.',
   ),
-  ZOOKEEPER_REFUSED: entry(
-    false,
-    'the ZooKeeper server refused the request',
-    "Read the reason, which is ZooKeeper's own.",
-  ),
+  ZOOKEEPER_REFUSED: entry(false, 'the ZooKeeper server refused the request', "See ZooKeeper's message."),
   ZOOKEEPER_TOO_OLD: entry(
     false,
-    'this version of ZooKeeper hands out no snapshot while it runs',
-    'Set spec.version to 3.9 or later, and make the backup then.',
+    'this ZooKeeper version does not support online snapshots',
+    'Upgrade to 3.9.4 or later, then take the backup.',
   ),
 });

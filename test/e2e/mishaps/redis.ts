@@ -161,7 +161,7 @@ test('a Postgres and a Redis of one name: the advice is another name', {
   await chapters['it is created'](first);
   await apply('Postgres', { members: 1 });
   await first.until('the second one is blocked', async () =>
-    /What you can do: create the cluster under another name;/.test(
+    /What you can do: create the cluster under another name\./.test(
       conditionOf(await stage.get('postgreses', 'same'), 'Blocked')?.message ?? '',
     ),
   );

@@ -57,7 +57,7 @@ test('a limit range: said, and mended when the pods ask for less', async () => {
     return stage.apply(etcdCluster('grows', { ...spec, pod: { ...pod, resources: { limits: { memory } } } }));
   };
   await asking('256Mi');
-  const words = /Evidence: .*maximum memory usage per Container is 128Mi.* What you can do: change what/;
+  const words = /Evidence: .*maximum memory usage per Container is 128Mi.* What you can do: change the spec/;
   await cluster.says('Blocked', 'AdmissionRefused', words);
   await asking('120Mi');
   await cluster.healed(1);
@@ -79,7 +79,7 @@ test('a quota that is full: it grows when there is room', async () => {
 test('a webhook that cannot be asked: it is named', async (t) => {
   t.after(takeGuardAway);
   await guardPods();
-  const words = /Evidence: .*failed calling webhook "guard\.quorate\.example".*bring the named webhook back/;
+  const words = /Evidence: .*failed calling webhook "guard\.quorate\.example".*restore the named webhook/;
   await growsLater(3, 'WebhookFailed', words, takeGuardAway);
 });
 
