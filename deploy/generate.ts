@@ -10,14 +10,21 @@ import { definitionsOf } from '../libs/reconciler/definitions.ts';
 import { ensurePrograms } from '../services/cli/toolchain/ensure.ts';
 import { replicatedDefaults, valuesMarkdown, valuesSchema, valuesYaml } from './chart/documents.ts';
 import { rightsTemplates } from './chart/rights.ts';
+import { cliMarkdown } from './docs/cli.ts';
+import { conditionsReference } from './docs/conditions.ts';
+import { crdsMarkdown } from './docs/crds.ts';
+import { errorsReference } from './docs/errors.ts';
+import { eventsReference } from './docs/events.ts';
+import { labelsReference } from './docs/labels.ts';
+import { metricsMarkdown } from './docs/metrics.ts';
+import { settingsMarkdown } from './docs/settings.ts';
+import { readSources } from './docs/sources.ts';
+import { versionsMarkdown } from './docs/versions.ts';
 import { decisionJsonSchema, decisionMarkdown } from './records/documents.ts';
-import { settingsMarkdown } from './settings.ts';
-import { versionsMarkdown } from './versions.ts';
 
 /**
- * `npm run generate` writes what follows from the code: the CustomResourceDefinitions of all engines, the values of
- * the Helm chart, the services' settings, and the manifests that the chart renders. With `--check` it writes
- * nothing and fails where a file is not what it should be.
+ * `npm run generate` writes what follows from the code: the CRDs, the chart's values, the manifests and docs/reference.
+ * With `--check` it writes nothing. It fails if a file is stale, or if a reason, step, label or error code is undocumented.
  */
 const repository = dirname(import.meta.dirname);
 const chart = 'deploy/helm/quorate';
@@ -45,7 +52,9 @@ function readOrEmpty(path: string): string {
 const yamlOf = (object: object) => stringify(object, { lineWidth: 110 });
 const madeFromSchemas = `# Generated from the engine's schemas by "npm run generate".\n`;
 
-for (const resource of definitionsOf(engines)) {
+const definitions = definitionsOf(engines);
+
+for (const resource of definitions) {
   const crd = crdOf(resource);
   const name = `${resource.plural}.${resource.group}`;
   generate(`deploy/crds/${name}.yaml`, `${madeFromSchemas}${yamlOf(crd)}`);
@@ -77,7 +86,19 @@ generate('docs/reference/decision-record.md', decisionMarkdown());
 generate('deploy/schemas/decision.schema.json', decisionJsonSchema());
 generate('docs/reference/versions.md', versionsMarkdown());
 generate('docs/reference/settings.md', settingsMarkdown());
+generate('docs/reference/crds.md', crdsMarkdown(definitions));
+generate('docs/reference/cli.md', cliMarkdown());
+generate('docs/reference/metrics.md', metricsMarkdown());
 generate('deploy/manifests/quorate.yaml', await manifests());
+
+const sources = readSources();
+const references = {
+  conditions: conditionsReference(sources),
+  events: eventsReference(engines),
+  errors: errorsReference(sources),
+  'labels-and-annotations': labelsReference(sources),
+};
+for (const [name, { text }] of Object.entries(references)) generate(`docs/reference/${name}.md`, text);
 
 /** The chart with its defaults, for `kubectl apply`. */
 async function manifests(): Promise<string> {
@@ -100,7 +121,8 @@ async function manifests(): Promise<string> {
   ].join('\n');
 }
 
-if (stale.length > 0) {
-  console.error(`stale: ${stale.join(', ')}. Run "npm run generate" and commit the result.`);
-  process.exit(1);
-}
+const problems = Object.values(references).flatMap((reference) => reference.problems);
+if (stale.length > 0)
+  problems.push(`stale: ${stale.join(', ')}. Run "npm run generate" and commit the result.`);
+for (const problem of problems) console.error(problem);
+if (check && problems.length > 0) process.exit(1);

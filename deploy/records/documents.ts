@@ -39,14 +39,14 @@ export function decisionMarkdown(): string {
   return `${introduction}
 ## The decision record, format ${decisionFormat}
 
-${decision.description ?? ''}
+${decision.description ?? ''} Optional fields are in brackets.
 
 ${tableOf(decision)}
 ${recordings}`;
 }
 
 const tableOf = (node: Node): string =>
-  ['| field | type | |', '|---|---|---|', ...rowsOf(node, '')].join('\n');
+  ['| Field | Type | Meaning |', '|---|---|---|', ...rowsOf(node, '')].join('\n');
 
 function rowsOf({ properties = {}, required = [] }: Node, prefix: string): string[] {
   return Object.entries(properties).flatMap(([name, node]) => {
@@ -65,39 +65,39 @@ function typeOf(node: Node): string {
 }
 
 const introduction = `<!-- ${source} -->
-# Records of passes
+# Decision records
 
-Every pass of a worker leaves one record in the NATS stream \`DECISIONS\`, on the subject
-\`quorate.decisions.<kube>.<engine>.<namespace>.<cluster>\`, as JSON. Some passes were woken by
-nothing, did nothing, and found and decided the very same as the last record. Of those, one an hour is recorded at most.
-\`quorate events\`, \`quorate why\` and \`quorate replay\` read these records, and so may any program: the format is published
-([JSON schema](../deploy/schemas/decision.schema.json)).
+Each reconcile publishes one JSON record to the NATS stream \`DECISIONS\`, on the subject
+\`quorate.decisions.<kube>.<engine>.<namespace>.<cluster>\`. An untriggered reconcile that repeats the previous record and does
+nothing is recorded at most once an hour. The format is public, and has a [JSON schema](../../deploy/schemas/decision.schema.json).
 
-No secret is in a record or an event. Secrets are known by their place. One place is the value of each environment
-variable, in any list under \`env\` or a name that ends in \`Env\`. The other is the data of a Secret. Plans and steps
-work with them as they are; in the copy that is stored, a token such as \`(secret 7c1e-0f5a…)\` takes the place of each.
-The same value has the same token under the same \`QUORATE_DIGEST_KEY\`, so that a change shows; without that setting
-every process has a key of its own. The first part names the key: tokens of different keys are never taken for a change.
+## Retention
 
-Labels, annotations and all other fields are stored as they are: keep secrets out of them. Only two kinds of text are
-searched, because who was given a secret may quote it: the last words of a container and the refusal of a step. There
-\`(secret)\` takes its place; one shorter than eight characters is found only in quotes or behind a \`=\`. Of last words,
-a line that names a variable whose value is in a Secret is left out.
+\`DECISIONS\` keeps 30 days or 1 GiB, whichever comes first (\`QUORATE_DECISIONS_HOURS\`, \`QUORATE_DECISIONS_MIB\`). \`EVENTS\` has
+matching settings, and keeps 7 days or 1 GiB. All services need the same values.
 
-\`QUORATE_DECISIONS_HOURS\` and \`QUORATE_DECISIONS_MIB\` say how far back the stream goes: 30 days or 1 GiB, whichever
-comes first. \`EVENTS\` has the same settings, with 7 days or 1 GiB. All services need the same values.
+## Redaction
+
+Records and events hold no Secret data, and no values of environment variables. That covers every list named \`env\` or ending in
+\`Env\`. Each value is replaced by a token such as \`(secret 7c1e-0f5a…)\`. Equal values have equal tokens under the same
+\`QUORATE_DIGEST_KEY\`, so changes are visible. Without that setting, each process has its own key. Tokens of different keys are not compared.
+
+Labels, annotations and all other fields are stored as they are, so keep secrets out of them.
+
+Termination messages and step errors may quote a secret, so known values in them are replaced by \`(secret)\`. A value shorter than eight
+characters is found only in quotes or after \`=\`. A line of a termination message is dropped if it names a variable that comes from a Secret.
 `;
 
 const recordings = `
 ## Recordings
 
-\`quorate events … --export FILE\` and \`quorate replay … --export FILE\` write what is kept about a cluster to a file.
-\`--from FILE\` reads it on any machine, without Kubernetes and without NATS. It has JSON lines, compressed with gzip. The
-first line is a header (\`format\`: \`quorate-recording/1\`, \`kube\`, \`keys\`, \`since\`, \`until\`, \`keptSince\`, \`exportedAt\`,
-\`quorateVersion\`). Then each line has a \`decision\`, or an \`event\` with its \`subject\` and when it was stored
-(\`storedAt\`). The last one, \`end\`, has the number of each and the SHA-256 of all lines before it. A file that was cut or
-changed is refused. Records and recordings of [earlier releases](compatibility.md#stored-formats) are converted as they are read.
+\`quorate events --export FILE\` and \`quorate replay --export FILE\` write a cluster's history as gzipped JSON lines.
 
-\`quorate replay\` plans from the recorded facts as the code at hand decides. What differs it shows, with the version of
-the engine that had decided. \`quorate events\` says where records are missing, by their \`sequence\`.
+| Line | Content |
+|---|---|
+| First | \`format\` (\`quorate-recording/1\`), \`kube\`, \`keys\`, \`since\`, \`until\`, \`keptSince\`, \`exportedAt\`, \`quorateVersion\` |
+| Middle | A \`decision\`, or an \`event\` with its \`subject\` and \`storedAt\` |
+| Last | \`end\`: the number of each, and the SHA-256 of all earlier lines |
+
+A truncated or altered file is refused. Records of [earlier releases](compatibility.md#stored-formats) are converted as they are read.
 `;

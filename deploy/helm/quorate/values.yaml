@@ -20,7 +20,8 @@ image:
 # Redis.
 kubeId: local
 
-# The Kubernetes clusters that are looked after: this one, and more of them (docs/operations/multi-cluster.md).
+# The Kubernetes clusters that are looked after: this one, and more of them
+# (docs/operations/multi-cluster.md).
 kubes:
   # Whether Secrets in the release's namespace register more; the services may then read the Secrets
   # there.
@@ -36,7 +37,8 @@ kubes:
 namespaces: []
 
 # Which clusters are looked after if `namespaces` is empty: `all`, or only those that are `annotated`
-# for it. Releases for single namespaces leave these alone. docs/operations/install.md names the annotation.
+# for it. Releases for single namespaces leave these alone. docs/operations/install.md names the
+# annotation.
 clusterWide: all
 
 # Any other than `main` makes a second release, e.g. of the next version, for the clusters that name

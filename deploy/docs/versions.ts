@@ -1,5 +1,5 @@
-import { versions } from '../libs/engines/versions.ts';
-import type { Series, Versions } from '../libs/members/spec/version-support.ts';
+import { versions } from '../../libs/engines/versions.ts';
+import type { Series, Versions } from '../../libs/members/spec/version-support.ts';
 
 /** docs/reference/versions.md. Pure. */
 export const versionsMarkdown = (): string =>
@@ -8,13 +8,13 @@ export const versionsMarkdown = (): string =>
 const introduction = `<!-- Generated from libs/engines/versions.ts by "npm run generate". -->
 # Supported versions
 
-Quorate runs any version that a CRD accepts. The condition \`VersionSupported\` and \`quorate status\` warn of one that is end of life.
-It is \`Unknown\` for a series that is not listed here.
+Quorate runs any version that a CRD accepts. The condition \`VersionSupported\` and \`quorate status\` warn about an end-of-life version.
+The condition is \`Unknown\` for a series that is not listed here.
 
 A resource without \`spec.version\` gets the default when it is created, and keeps it. \`kubectl replace\`, or applying a deleted
-cluster again, gives it the default of that day. So set \`spec.version\` in production.
+cluster again, gives it the current default. So set \`spec.version\` in production.
 
-"Tested" means that a cluster of that version was created, written to and read back, with [a stand-in for its image](testing.md#test-images).
+"Tested" means that a cluster of that version was created, written to and read back, with [a stand-in for its image](../development/testing.md#test-images).
 `;
 
 function sectionOf({ product, default: first, upgrades, series }: Versions): string {

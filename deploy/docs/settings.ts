@@ -1,19 +1,19 @@
 import { z } from 'zod';
-import { natsSettings, redisSettings, settings } from '../libs/service/config.ts';
-import { traceSettings } from '../libs/service/trace-settings.ts';
-import { consoleSettings } from '../services/console/settings.ts';
-import { watcherSettings } from '../services/watcher/settings.ts';
-import { workerSettings } from '../services/worker/settings.ts';
+import { natsSettings, redisSettings, settings } from '../../libs/service/config.ts';
+import { traceSettings } from '../../libs/service/trace-settings.ts';
+import { consoleSettings } from '../../services/console/settings.ts';
+import { watcherSettings } from '../../services/watcher/settings.ts';
+import { workerSettings } from '../../services/worker/settings.ts';
 
 type Shape = Record<string, z.ZodType>;
 
 const aboutTraces =
-  "Of every service; see [traces](traces.md). What else OpenTelemetry's exporter reads from the environment counts as well: `OTEL_RESOURCE_ATTRIBUTES`, `OTEL_EXPORTER_OTLP_TIMEOUT`, `OTEL_EXPORTER_OTLP_CERTIFICATE` and so on.";
+  "For every service. See [traces](../operations/monitoring.md#traces). The other variables of OpenTelemetry's exporter work too: `OTEL_RESOURCE_ATTRIBUTES`, `OTEL_EXPORTER_OTLP_TIMEOUT`, `OTEL_EXPORTER_OTLP_CERTIFICATE` and so on.";
 
 const sections: [title: string, about: string, shape: Shape][] = [
   ['Every service', '', without(settings.shape, { ...natsSettings.shape, ...traceSettings.shape })],
-  ['NATS', 'Of every service.', natsSettings.shape],
-  ['Redis', 'Of the worker.', redisSettings.shape],
+  ['NATS', 'For every service.', natsSettings.shape],
+  ['Redis', 'For the worker.', redisSettings.shape],
   ['Traces', aboutTraces, traceSettings.shape],
   ['Watcher', '', without(watcherSettings.shape, settings.shape)],
   ['Worker', '', without(workerSettings.shape, { ...settings.shape, ...redisSettings.shape })],
@@ -27,7 +27,7 @@ export function settingsMarkdown(): string {
       const { description = '', default: standard } = z.toJSONSchema(field, { io: 'input' });
       return `| \`${name}\` | ${shown(name, standard)} | ${description} |`;
     });
-    const table = ['| | Default | |', '|---|---|---|', ...rows].join('\n');
+    const table = ['| Variable | Default | Meaning |', '|---|---|---|', ...rows].join('\n');
     return [`## ${title}`, about, table].filter((part) => part !== '').join('\n\n');
   });
   return `${introduction}\n${parts.join('\n\n')}\n`;
@@ -37,18 +37,17 @@ const introduction = `<!-- Generated from the settings' schemas by "npm run gene
 
 # Settings
 
-The services read their settings from the environment; the Helm chart sets them from its [values](values.md). One
-that is empty counts as not set. A wrong one ends the service at its start, with a line that names it and never
-shows its value. The secret ones are marked: give them from a Secret. Files are read again at every new connection,
-so renewed certificates are taken without a restart.
+The services read their settings from environment variables. The Helm chart sets them from its [values](chart-values.md).
+An empty variable counts as unset. An invalid one stops the service at startup, with a log line that names it and omits its value.
+Supply those marked secret from a Secret. Files are read again for every new connection, so renewed certificates need no restart.
 
-The Kubernetes API is found as kubectl finds it: by \`KUBECONFIG\`, \`~/.kube/config\`, or in a pod by its service
-account. \`LOG_LEVEL\` is one of \`debug\`, \`info\` (the default), \`warn\` and \`error\`.
+The Kubernetes API is found through \`KUBECONFIG\`, \`~/.kube/config\` or the pod's ServiceAccount.
+\`LOG_LEVEL\` is \`debug\`, \`info\` (the default), \`warn\` or \`error\`.
 `;
 
 /** The default as it is written, but for the one that differs from process to process. */
 function shown(name: string, standard: unknown): string {
-  if (name === 'QUORATE_INSTANCE') return 'the name of the host, which is the name of the pod';
+  if (name === 'QUORATE_INSTANCE') return 'the host name, which is the pod name';
   return standard === undefined ? '' : `\`${standard}\``;
 }
 

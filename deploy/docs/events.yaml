@@ -1,0 +1,112 @@
+# The text of docs/reference/events.md.
+transitions:
+  Available: Normal. The cluster became available.
+  Unavailable: Warning. The cluster stopped being available.
+  Recovering: Warning. A member became unready.
+  Recovered: Normal. All members are ready again.
+  Degraded: Warning. `Degraded` became `True`, or its reason changed.
+  NotDegraded: Normal. `Degraded` became `False`.
+  Blocked: Warning. `Blocked` became `True`, or its reason changed.
+  Unblocked: Normal. `Blocked` became `False`.
+  Upgrading: Normal. A version change started.
+  UpgradeEnded: Normal. The version change ended.
+  KubeNotServed: Warning, on a Secret. The Kubernetes cluster that it registers cannot be used.
+steps:
+  addMember: Adds a member to the database's membership.
+  addVoter: Adds a controller to the quorum.
+  applyBinding: Writes the Secret `<name>-app`.
+  applyBudget: Creates or updates a PDB.
+  applyCertificate: Creates or updates the cert-manager Certificate.
+  applyService: Creates or updates a Service.
+  assignSlots: Assigns hash slots to a primary.
+  awaitPassedOn: Waits until the target of a major upgrade has caught up.
+  awaitVoice: Gives a member's peers time to hear it, before it is restarted.
+  beginAnew: Rewinds or re-clones a member from the primary.
+  beginGroup: Bootstraps the replication group.
+  bringRest: Applies the last changes to the target of a major upgrade.
+  cancelMoves: Cancels running partition reassignments.
+  changeAccess: Creates or updates users and databases.
+  changeIssuer: Switches the certificate to another issuer.
+  changeMode: Switches between single-primary and multi-primary mode.
+  changePassword: Advances a password rotation by one phase.
+  changeRights: Updates ACLs.
+  changeTopics: Creates or updates topics.
+  command: Has a member's pod run a `nodetool` command.
+  confirm: Sets the synchronous standbys, or waits until a majority has all writes.
+  copyPrimary: Makes a member replicate from the primary.
+  createClaim: Creates a PVC.
+  createCluster: Creates the target cluster of a Restore.
+  createPassword: Creates the Secret with a generated password.
+  createPod: Creates a pod.
+  createRequest: Creates a scheduled Backup or drill.
+  defragment: Defragments a member's database file.
+  deleteBudget: Deletes a PDB.
+  deleteClaim: Deletes a PVC.
+  deletePod: Deletes a pod.
+  deleteRequest: Deletes a finished drill and its cluster.
+  deleteService: Deletes a Service.
+  disarm: Clears the alarm NOSPACE.
+  dropSlots: Drops stale replication slots on a replica.
+  endThrottle: Removes the replication throttle.
+  follow: Makes a member replicate from a primary.
+  forget: Removes a Redis node with `CLUSTER FORGET`.
+  forgetBackups: Deletes the Backup resources whose files have expired.
+  forgetSuccessor: Removes the replication setup for the target of a major upgrade.
+  giveVote: Makes a member a voter.
+  goOnAlone: Reconfigures the replica set around one surviving member.
+  growClaim: Expands a PVC.
+  guard: Disables the default superuser.
+  handOver: Performs a switchover. Also moves a resource to another Quorate release.
+  inherit: Assigns a lost shard's slots to another primary.
+  initiate: Initiates the replica set.
+  issueCertificate: Issues or renews the certificate, and the CA if needed.
+  join: Adds a member to the replica set.
+  joinGroup: Joins a member to the replication group.
+  keepClaim: Sets how long a PVC is retained.
+  keepMemberSlots: Maintains the physical slots of replicas that synchronize logical slots.
+  keepPassword: Ties the password Secret's lifetime to the PVCs.
+  lead: Promotes a member to primary.
+  leave: Removes a member from the replica set.
+  leaveGroup: Removes a member from the replication group.
+  letGo: Removes the archived operator's finalizer.
+  letLead: Switches over to a replica.
+  limit: Changes the throttle of running reassignments.
+  meet: Introduces Redis nodes with `CLUSTER MEET`.
+  moveLeader: Transfers leadership.
+  movePartitions: Starts partition reassignments.
+  moveSlots: Migrates hash slots.
+  moveStreams: Moves streams off a member.
+  needCopies: Sets whether the primary requires a replica for writes.
+  noteBegun: Records on a pod that its member has completed its first start.
+  promoteMember: Promotes a learner to a voter.
+  raiseFeatures: Raises feature levels.
+  readCertificate: Makes a member reload its certificate.
+  reconfigure: Changes the voting members.
+  recordNotes: Writes the annotation `quorate.io/notes`.
+  recount: Resets the alarm NOSPACE, so that members account for a compaction.
+  release: Drops the subscription after a major upgrade.
+  removeMember: Removes a member from the database's membership.
+  removePeer: Removes a peer from the JetStream cluster.
+  removeVoter: Removes a controller from the quorum.
+  replaceData: Starts an in-place restore.
+  resizePod: Resizes a pod in place.
+  restart: Restarts a member's server.
+  restoreAccount: Restores a database account that was changed or is missing.
+  setFeatures: Sets `featureCompatibilityVersion`.
+  setImage: Changes a pod's image.
+  setLabels: Updates an object's labels, such as a pod's role.
+  setLeastInSync: Sets `min.insync.replicas`.
+  setPassword: Sets a password in the database.
+  setVersion: Sets a cluster's version, for an Upgrade.
+  setZone: Gives a pod its node's zone.
+  stepUp: Triggers an election.
+  streamFrom: Sets the slot that a replica streams from.
+  takeClaim: Adopts a retained or restored PVC.
+  takeConfig: Gives a member a new configuration.
+  takeEvents: Enables scheduled events on the new primary.
+  takePreset: Writes a preset's values into the spec.
+  tellCluster: Records the result of a backup or drill on its cluster.
+  turnAway: Detaches a replica, to fence the primary.
+  turnTls: Switches traffic between members to or from TLS.
+  updateMember: Changes a member's peer URL.
+  updateVoter: Changes a controller's listener address.

@@ -1,0 +1,56 @@
+# The text of docs/reference/labels-and-annotations.md. Each key begins with "quorate.io/".
+Labels that you set:
+  channel: On a resource. The Quorate release that should manage it.
+  kube: On a Secret with a kubeconfig. Registers a Kubernetes cluster under this id.
+  upgrades-by: On a cluster. The other namespace whose Upgrades may include it.
+Annotations that you set on a cluster:
+  accept-loss: Accepts a permanent data loss. The value is `status.blocked.loss`.
+  approval: "`required` holds every spec edit until its plan is approved."
+  approved-plan: The hash of the approved plan.
+  back-to: Confirms the rollback of a major upgrade to this version, without the writes since.
+  replace: The name of a member to replace. It can stay afterwards.
+Labels that Quorate sets:
+  cluster: On every owned object. The cluster's name.
+  engine: On every owned object. The engine's name.
+  group: On pods and PVCs, also as an annotation. The rack, or `controller` or `broker`.
+  keep-until: On a retained PVC. When it is deleted, or `forever`. You may change it.
+  member: On pods and PVCs. The member's number.
+  role: On pods. The member's role, such as `primary`. Set it only to force a promotion.
+Internal annotations on resources:
+  accepted-spec: The last valid and approved spec.
+  asked-by: The release that has requested this resource.
+  format: The version of the stored state. Also on owned objects.
+  held-by: The release that manages this resource. Absent for the main release.
+  identity: The first release's name for `quorate.io/notes`.
+  issuer: The cert-manager issuer in use.
+  last-backup: The result of the latest backup.
+  last-drill: The result of the latest drill.
+  notes: Quorate's persisted state, such as the current primary.
+  preset: The preset that the cluster has taken, and its limits.
+  replace-with: The backup of a pending in-place restore.
+  restored-from: The backup that the cluster starts from.
+  upgrade: The uid of the Upgrade that set the version.
+Internal annotations on pods:
+  changed-from: The id of the container that ran before a version change.
+  command: A command that a helper in the pod must run.
+  config: The database's configuration, read at every container start.
+  config-outcome: Which container ended or rejected a configuration, and why.
+  first-start: How the member bootstraps. Empty once it has.
+  fixed-size: Kubernetes refused an in-place resize.
+  image: The requested image, before admission rewrote it.
+  made-for: A digest of the spec that the pod was created for. Also on PVCs.
+  made-with: The parts of the spec that the pod has, to detect changes.
+  tls: The member's TLS mode and certificates.
+  version: The member's database version.
+  zone: The zone of the pod's node.
+Internal annotations on other objects:
+  address: On a Service. A member's address for external clients.
+  annotations: On a Service. The annotations that Quorate has set on it.
+  changed-at: On the Secret `<name>-app`. When it changed, for the grace period.
+  found: On a PVC. When a new cluster of the same name adopted it.
+  keep-after-delete: On a PVC. A copy of `storage.keepAfterDelete`.
+  last-number: On the headless Service. The highest member number ever used.
+  owner: On an object that outlives its cluster. Its owner reference.
+  port-changed-at: On the Secret `<name>-app`. When its port changed.
+  seen-uid: On a PVC. Its own uid, to recognize a restored copy.
+  wanted-by: On the Lease. The process that asks the holder to release it.
