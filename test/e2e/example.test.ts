@@ -210,6 +210,7 @@ async function assertServesPage(): Promise<void> {
 
 /** What each line must have printed, by how it begins: a line without an entry here fails the test. */
 const expected: Record<string, RegExp> = {
+  'kubectl apply': /example-etcd created/,
   'kubectl get': /example-etcd-cluster/,
   'kubectl describe etcd': /Events:[\s\S]*CreatePod/,
   'kubectl exec': /OK|hello/,
@@ -230,18 +231,20 @@ async function assertWorks(line: string): Promise<void> {
 const isCommand = (line: string) => /^(kubectl|npx) /.test(line);
 
 // They are many, and each is a process of its own: three minutes, measured beside two other files.
-test('every command line of the README works as written, and then all that npm start suggests to try', {
+test('every command of the README and the quickstart works as written, and then all that npm start suggests', {
   timeout: 600_000,
 }, async () => {
-  const readme = await readFile('README.md', 'utf8');
-  const blocks = [...readme.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, block = '']) => block);
-  const inline = [...readme.matchAll(/`((?:kubectl|npx quorate) [^`]+)`/g)].map(([, line = '']) => line);
+  const pages = await Promise.all(['README.md', 'docs/quickstart.md'].map((path) => readFile(path, 'utf8')));
+  const text = pages.join('');
+  const blocks = [...text.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, block = '']) => block);
+  const inline = [...text.matchAll(/`((?:kubectl|npx quorate) [^`]+)`/g)].map(([, line = '']) => line);
   const lines = [...blocks.join('').split('\n'), ...inline].map((line) => line.trim());
   // Those for an installed Quorate are judged by real/installed.test.ts.
   const isOfExample = (line: string) => isCommand(line) && !/^kubectl \w+$|--namespace quorate /.test(line);
   const commands = lines.filter(isOfExample);
   assert.ok(commands.length >= 6, `found ${commands.length} command lines`);
   for (const line of commands) await assertWorks(line);
+  await stage.kubectl('delete', '-f', 'deploy/examples/etcd.yaml');
   await cluster.settled(5);
 
   const toTry = thingsToTry(example)

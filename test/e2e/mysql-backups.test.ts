@@ -21,7 +21,7 @@ const cluster = living(seen, 'mysql', mysqlLife);
 const { life, until, leader } = cluster;
 
 const page =
-  readFileSync('docs/engines/mysql.md', 'utf8').split('\n## Backup, BackupSchedule and Restore\n')[1] ?? '';
+  readFileSync('docs/engines/mysql.md', 'utf8').split('\n### Backup, BackupSchedule and Restore\n')[1] ?? '';
 const shown = [...page.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].flatMap(([, block = '']) =>
   parseAllDocuments(block.replaceAll('https://s3.example.com', endpoint)).map(
     (each) => each.toJS() as KubeObject,

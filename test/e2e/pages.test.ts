@@ -29,11 +29,13 @@ async function follow(text: string): Promise<string> {
   return stdout;
 }
 
-/** The part of a page under this heading; without one, all before the fields. */
-async function partOf(page: string, heading?: string): Promise<string> {
-  const whole = await readFile(`docs/${page}.md`, 'utf8');
-  const [before = '', after = ''] = whole.split(`\n## ${heading ?? 'Every field'}\n`);
-  return heading === undefined ? before : after;
+/** These sections of a page, with their subsections. */
+async function sectionsOf(page: string, ...headings: string[]): Promise<string> {
+  const sections = (await readFile(`docs/${page}.md`, 'utf8')).split(/^## /m);
+  const named = (heading: string) =>
+    sections.find((section) => section.startsWith(`${heading}\n`)) ??
+    assert.fail(`${page} lacks "${heading}"`);
+  return headings.map(named).join('');
 }
 
 /** What is made for one database goes when its pages are read: a small machine does not carry all of them. */
@@ -47,15 +49,16 @@ const database = (name: string, read: () => void) =>
 const timeout = 900_000;
 
 const begins = (page: string, ending: RegExp) =>
-  test(`docs/${page}.md: the commands at its beginning`, { timeout }, async () => {
-    assert.match(await follow(await partOf(page)), ending);
+  test(`docs/engines/${page}.md: the commands that create a cluster`, { timeout }, async () => {
+    assert.match(await follow(await sectionsOf(`engines/${page}`, 'Create a cluster')), ending);
   });
 
 database('etcd', () => {
   begins('etcd', /hello\nworld\n$/);
 
-  test('README.md: a program finds the cluster of the first page by its Secret', async () => {
-    const [, yaml = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(await readFile('README.md', 'utf8')) ?? [];
+  test('docs/operations/connect.md: a program finds that cluster by its Secret', async () => {
+    const page = await readFile('docs/operations/connect.md', 'utf8');
+    const [, yaml = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? [];
     const deployment = parse(yaml) as KubeObject & { spec: { template: { metadata: object; spec: object } } };
     const { metadata, spec } = deployment.spec.template;
     // The sandbox has no Deployments. What one makes are pods of its template.
@@ -69,10 +72,16 @@ database('etcd', () => {
     await until('the program has heard of an order', () => hasLogged().catch(() => false), 60_000);
   });
 
-  begins('backups', /hello\nworld\n$/);
+  test('docs/operations/backup-and-pitr.md: the commands that back up and restore', { timeout }, async () => {
+    const headings = ['Back up on demand and restore to a new cluster', 'Restore in place'];
+    assert.match(
+      await follow(await sectionsOf('operations/backup-and-pitr', ...headings)),
+      /hello\nworld\n$/,
+    );
+  });
 
   test('docs/engines/etcd.md: the commands for a cluster that speaks TLS', async () => {
-    assert.match(await follow(await partOf('etcd', 'TLS')), /hello\nworld\n$/);
+    assert.match(await follow(await sectionsOf('engines/etcd', 'TLS')), /hello\nworld\n$/);
   });
 });
 
@@ -80,7 +89,7 @@ database('Redis', () => {
   begins('redis', /world\n$/);
 
   test('docs/engines/redis.md: the commands for backups', async () => {
-    assert.match(await follow(await partOf('redis', 'Backups')), /world\n$/);
+    assert.match(await follow(await sectionsOf('engines/redis', 'Backup and restore')), /world\n$/);
   });
 });
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, test } from 'node:test';
+import { anchorOf } from '../../deploy/docs/markdown.ts';
 import { engineOf, engines } from '../../libs/engines/index.ts';
 import { engineNames } from '../../libs/engines/names.ts';
 import { nameProblem } from '../../libs/members/names.ts';
@@ -19,6 +20,9 @@ const pages = globSync(['*.md', 'docs/**/*.md'])
 
 const blocks = (text: string, language: string): string[] =>
   [...text.matchAll(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\`$`, 'gm'))].map(([, block = '']) => block);
+
+const headingsOf = (text: string, level = '#+'): string[] =>
+  [...text.matchAll(RegExp(`^${level} (.+)$`, 'gm'))].map(([, heading = '']) => heading);
 
 /** All YAML, but for the page whose engine there is only when somebody follows it. */
 const examples: object[] = pages
@@ -84,7 +88,9 @@ describe('documentation', () => {
 
   test('every database has a page, and its row in the README leads there', () => {
     const readme = readFileSync('README.md', 'utf8');
-    const rows = [...readme.matchAll(/^\| \[[^\]]+\]\(docs\/([^)]+)\.md\) \|/gm)].map(([, page]) => page);
+    const rows = [...readme.matchAll(/^\| \[[^\]]+\]\(docs\/engines\/([^)]+)\.md\) \|/gm)].map(
+      ([, page]) => page,
+    );
     assert.deepEqual(rows.toSorted(), engineNames.toSorted());
     for (const name of engineNames) {
       const kind = engineOf(name)?.resource.kind;
@@ -112,10 +118,27 @@ describe('documentation', () => {
 
   test('every link within the project leads somewhere', () => {
     for (const { path, text } of pages) {
-      for (const [, link = ''] of text.matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)) {
+      for (const [, link = '', anchor] of text.matchAll(/\]\(([^)#\s]*)(?:#([^)]*))?\)/g)) {
         if (/^https?:/.test(link)) continue;
-        assert.ok(existsSync(join(dirname(path), link)), `${path}: ${link}`);
+        const target = link === '' ? path : join(dirname(path), link);
+        assert.ok(existsSync(target), `${path}: ${link}`);
+        if (anchor === undefined) continue;
+        const anchors = headingsOf(readFileSync(target, 'utf8')).map(anchorOf);
+        assert.ok(anchors.includes(anchor), `${path}: ${link}#${anchor}`);
       }
     }
+  });
+
+  test('the README leads to every page', () => {
+    const readme = readFileSync('README.md', 'utf8');
+    for (const { path } of pages.filter((page) => page.path.startsWith('docs/')))
+      assert.ok(readme.includes(`](${path})`), path);
+  });
+
+  test('the pages of all engines have the same sections', () => {
+    const [first, ...others] = engineNames.map((name) =>
+      headingsOf(readFileSync(`docs/engines/${name}.md`, 'utf8'), '##'),
+    );
+    for (const sections of others) assert.deepEqual(sections, first);
   });
 });
