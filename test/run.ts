@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { example as app } from '../libs/engines/app/example.ts';
-import { servers as etcd } from '../libs/engines/etcd/sandbox-programs.ts';
+import { servers as etcd } from '../libs/engines/etcd/local-programs.ts';
 import { chooseParts, nodeTest, type Part, runParts } from './parts.ts';
 import { releaseParts, simulationTests, slowIntegrationTests } from './release-parts.ts';
 import { installForTests } from './support/install.ts';

@@ -1,4 +1,4 @@
-import type { Servers } from './sandbox-programs.ts';
+import type { Servers } from './local-programs.ts';
 
 /** What `quorate up --example` brings up of an engine, for somebody who sees it for the first time. */
 export interface Example {

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { cpus, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { servers } from '../../libs/engines/etcd/sandbox-programs.ts';
+import { servers } from '../../libs/engines/etcd/local-programs.ts';
 import { connectKube } from '../../libs/kube/client.ts';
 import { startStack } from '../../services/cli/processes/stack.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { servers as mysql } from '../../libs/engines/mysql/sandbox-programs.ts';
+import { servers as mysql } from '../../libs/engines/mysql/local-programs.ts';
 import { until } from '../support/wait.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { after } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import type { StandingBlock } from '../../libs/reconciler/blocked.ts';
-import type { Servers } from '../../libs/reconciler/sandbox-programs.ts';
+import type { Servers } from '../../libs/reconciler/local-programs.ts';
 import { until } from '../support/wait.ts';
 import { type Bench, readBench } from './bench/bench.ts';
 import { allServers } from './bench/sandbox.ts';

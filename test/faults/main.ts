@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { styleText } from 'node:util';
-import { servers } from '../../libs/engines/etcd/sandbox-programs.ts';
+import { servers } from '../../libs/engines/etcd/local-programs.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded, programVariables } from '../../services/cli/toolchain/programs.ts';
 import { runProgram } from '../support/program.ts';

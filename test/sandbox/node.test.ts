@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { servers } from '../../libs/engines/etcd/sandbox-programs.ts';
+import { servers } from '../../libs/engines/etcd/local-programs.ts';
 import { type KubeObject, resourceTypes } from '../../libs/kube/object.ts';
 import { startClaims } from '../../libs/sandbox/controllers/claims.ts';
 import { startEndpoints } from '../../libs/sandbox/controllers/endpoints.ts';

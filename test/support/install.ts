@@ -1,4 +1,4 @@
-import type { Servers } from '../../libs/reconciler/sandbox-programs.ts';
+import type { Servers } from '../../libs/reconciler/local-programs.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded, programVariables } from '../../services/cli/toolchain/programs.ts';
 

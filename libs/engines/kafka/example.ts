@@ -1,5 +1,5 @@
 import type { Example } from '../../reconciler/example.ts';
-import { servers } from './sandbox-programs.ts';
+import { servers } from './local-programs.ts';
 
 const inPod = (program: string, rest: string) =>
   `kubectl exec -i example-kafka-1 -- /opt/kafka/bin/kafka-console-${program}.sh --bootstrap-server example-kafka-client:9092 --topic greetings ${rest}`;

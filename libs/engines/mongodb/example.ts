@@ -1,5 +1,5 @@
 import type { Example } from '../../reconciler/example.ts';
-import { servers } from './sandbox-programs.ts';
+import { servers } from './local-programs.ts';
 
 export const example: Example = {
   file: 'mongodb.yaml',

@@ -1,4 +1,4 @@
-import type { Downloads } from '../../reconciler/sandbox-programs.ts';
+import type { Downloads } from '../../reconciler/local-programs.ts';
 
 /**
  * How to build a stand-in for an official container image without a registry. It matches the original in what Quorate depends on:

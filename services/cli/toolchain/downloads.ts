@@ -10,7 +10,7 @@ import { createZstdDecompress } from 'node:zlib';
 import { openPromise } from 'yauzl';
 import { messageOf, QuorateError } from '../../../libs/errors/catalogue.ts';
 import { digest } from '../../../libs/reconciler/digest.ts';
-import type { Downloads } from '../../../libs/reconciler/sandbox-programs.ts';
+import type { Downloads } from '../../../libs/reconciler/local-programs.ts';
 import { cacheFolder } from '../../../libs/service/cache.ts';
 import { createTurns } from '../../../libs/service/turns.ts';
 

@@ -1,5 +1,5 @@
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
-import type { Servers } from '../../../libs/reconciler/sandbox-programs.ts';
+import type { Servers } from '../../../libs/reconciler/local-programs.ts';
 import { download, folderOf, isDownloaded } from './downloads.ts';
 import { findPrograms } from './find.ts';
 import { installedVersion } from './images.ts';

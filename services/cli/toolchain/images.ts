@@ -4,7 +4,7 @@ import { basename, delimiter, join, relative } from 'node:path';
 import { promisify } from 'node:util';
 import { QuorateError } from '../../../libs/errors/catalogue.ts';
 import { digest } from '../../../libs/reconciler/digest.ts';
-import type { Downloads, Servers } from '../../../libs/reconciler/sandbox-programs.ts';
+import type { Downloads, Servers } from '../../../libs/reconciler/local-programs.ts';
 import type { Image } from '../../../libs/sandbox/node/images.ts';
 import { cacheFolder, isPackage } from '../../../libs/service/cache.ts';
 import { version } from '../../../libs/service/version.ts';

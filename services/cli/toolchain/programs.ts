@@ -1,4 +1,4 @@
-import type { Servers } from '../../../libs/reconciler/sandbox-programs.ts';
+import type { Servers } from '../../../libs/reconciler/local-programs.ts';
 
 /** The programs that Quorate starts, the variable that can name each, and the Debian package that brings it. */
 export const programs = {

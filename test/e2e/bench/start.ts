@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Servers } from '../../../libs/reconciler/sandbox-programs.ts';
+import type { Servers } from '../../../libs/reconciler/local-programs.ts';
 import { olderVersion } from '../../support/etcd-versions.ts';
 import { until } from '../../support/wait.ts';
 import { agentNode } from './agent.ts';

@@ -7,7 +7,7 @@ import {
   type Value,
 } from '../../../libs/engines/cassandra/client/session.ts';
 import type { CassandraSaid } from '../../../libs/engines/cassandra/facts.ts';
-import { servers } from '../../../libs/engines/cassandra/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/cassandra/local-programs.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';

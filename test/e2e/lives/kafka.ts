@@ -12,9 +12,9 @@ import { speakTo, tlsOptions } from '../../../libs/engines/kafka/client/connecti
 import { ofBroker } from '../../../libs/engines/kafka/client/queries.ts';
 import { settingsOf } from '../../../libs/engines/kafka/client/topics.ts';
 import type { BrokersFact, KafkaFacts } from '../../../libs/engines/kafka/facts.ts';
+import { servers } from '../../../libs/engines/kafka/local-programs.ts';
 import { externalPort, ports } from '../../../libs/engines/kafka/pod/start.ts';
 import { kafkaSpec } from '../../../libs/engines/kafka/resource.ts';
-import { servers } from '../../../libs/engines/kafka/sandbox-programs.ts';
 import { usersPort } from '../../../libs/engines/kafka/users-listener.ts';
 import { type KubeObject, labels } from '../../../libs/kube/object.ts';
 import type { TrustedName } from '../../../libs/members/auth/credentials.ts';

@@ -1,6 +1,6 @@
 import { MongoClient } from 'mongodb';
 import { tlsOptions } from '../../../libs/engines/mongodb/client/client.ts';
-import { servers } from '../../../libs/engines/mongodb/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/mongodb/local-programs.ts';
 import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
 import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';

@@ -1,5 +1,5 @@
 import { type Connection, createConnection, type RowDataPacket } from 'mysql2/promise';
-import { servers } from '../../../libs/engines/mysql/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/mysql/local-programs.ts';
 import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Life } from './life.ts';

@@ -1,6 +1,6 @@
 import { JetStreamApiError, jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import { servers } from '../../../libs/engines/nats/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/nats/local-programs.ts';
 import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Life } from './life.ts';

@@ -3,7 +3,7 @@ import { Socket } from 'node:net';
 import type { PeerCertificate } from 'node:tls';
 import { Client } from 'pg';
 import { tlsOptions } from '../../../libs/engines/postgres/client/connection.ts';
-import { servers } from '../../../libs/engines/postgres/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/postgres/local-programs.ts';
 import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
 import type { Store } from '../../support/writer.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster } from 'ioredis';
-import { servers } from '../../../libs/engines/redis/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/redis/local-programs.ts';
 import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';
 import type { Life } from './life.ts';

@@ -6,7 +6,7 @@ import {
   text,
   types,
 } from '../../../libs/engines/zookeeper/client/session.ts';
-import { servers } from '../../../libs/engines/zookeeper/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/zookeeper/local-programs.ts';
 import type { TrustedName } from '../../../libs/members/auth/credentials.ts';
 import type { Store } from '../../support/writer.ts';
 import { canaryEnvironment } from '../canary.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { servers } from '../../../libs/engines/mongodb/sandbox-programs.ts';
-import type { Servers } from '../../../libs/reconciler/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/mongodb/local-programs.ts';
+import type { Servers } from '../../../libs/reconciler/local-programs.ts';
 
 export const oldVersions = ['4.4.2', '5.0.3', '6.0.16'] as const;
 

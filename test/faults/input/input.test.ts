@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { appendFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { servers } from '../../../libs/engines/etcd/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/etcd/local-programs.ts';
 import { services } from '../../e2e/bench/operator.ts';
 import { specOf } from '../../e2e/cluster.ts';
 import { openStage } from '../../e2e/stage.ts';

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
-import { servers } from '../../../libs/engines/etcd/sandbox-programs.ts';
+import { servers } from '../../../libs/engines/etcd/local-programs.ts';
 import { messageOf } from '../../../libs/errors/catalogue.ts';
 import { type Stack, startStack } from '../../../services/cli/processes/stack.ts';
 import { everyImage } from '../../../services/cli/toolchain/images.ts';

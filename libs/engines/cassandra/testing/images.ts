@@ -6,7 +6,7 @@ import {
   javaPackage,
   linkJava,
 } from '../../../members/testing/image-recipe.ts';
-import { downloads, servers } from '../sandbox-programs.ts';
+import { downloads, servers } from '../local-programs.ts';
 
 const home = '/opt/cassandra';
 

@@ -1,5 +1,5 @@
 import { defaultPath, type ImageRecipe } from '../../../members/testing/image-recipe.ts';
-import { servers } from '../sandbox-programs.ts';
+import { servers } from '../local-programs.ts';
 
 /** quay.io/coreos/etcd is distroless. 3.4.23 has BusyBox's `sh` and `mkdir`; later images have no shell. */
 export const images: ImageRecipe[] = Object.entries(servers.releases).map(([version, release]) => {

@@ -5,7 +5,7 @@ import {
   javaPackage,
   linkJava,
 } from '../../../members/testing/image-recipe.ts';
-import { downloads, servers } from '../sandbox-programs.ts';
+import { downloads, servers } from '../local-programs.ts';
 
 const volumes = ['/etc/kafka/secrets', '/var/lib/kafka/data', '/mnt/shared/config'];
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { defaultPath, type ImageRecipe, keepInLocalBin } from '../../../members/testing/image-recipe.ts';
-import type { Downloads } from '../../../reconciler/sandbox-programs.ts';
-import { servers, downloads as tested } from '../sandbox-programs.ts';
+import type { Downloads } from '../../../reconciler/local-programs.ts';
+import { servers, downloads as tested } from '../local-programs.ts';
 
 /** docker.io/library/mongo, without `mongosh`. */
 function imageOf(version: string, downloads: Downloads): ImageRecipe {

@@ -1,5 +1,5 @@
 import { defaultPath, type ImageRecipe, keepInLocalBin } from '../../../members/testing/image-recipe.ts';
-import { downloads, servers } from '../sandbox-programs.ts';
+import { downloads, servers } from '../local-programs.ts';
 
 /** docker.io/library/mysql. It is Oracle Linux: `sh` is bash, and `mysqlbinlog`, `which` and `hostname` are missing. */
 const imageOf = (

@@ -1,5 +1,5 @@
 import { defaultPath, type ImageRecipe } from '../../../members/testing/image-recipe.ts';
-import { servers } from '../sandbox-programs.ts';
+import { servers } from '../local-programs.ts';
 
 /** docker.io/library/nats:VERSION-alpine: BusyBox, and no user of its own. */
 export const images: ImageRecipe[] = Object.entries(servers.releases).map(

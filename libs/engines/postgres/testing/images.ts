@@ -1,5 +1,5 @@
 import { defaultPath, type ImageRecipe } from '../../../members/testing/image-recipe.ts';
-import { servers } from '../sandbox-programs.ts';
+import { servers } from '../local-programs.ts';
 
 /** docker.io/library/postgres. */
 function imageOf(version: string, release: string, isInGate: boolean): ImageRecipe {

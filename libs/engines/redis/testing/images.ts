@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { defaultPath, type ImageRecipe } from '../../../members/testing/image-recipe.ts';
-import { servers } from '../sandbox-programs.ts';
+import { servers } from '../local-programs.ts';
 
 const modules = '/usr/local/lib/redis/modules';
 

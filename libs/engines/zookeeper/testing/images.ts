@@ -5,7 +5,7 @@ import {
   javaPackage,
   linkJava,
 } from '../../../members/testing/image-recipe.ts';
-import { downloads, servers } from '../sandbox-programs.ts';
+import { downloads, servers } from '../local-programs.ts';
 
 /** docker.io/library/zookeeper, without the release's `zk*.sh`. */
 export const images: ImageRecipe[] = Object.keys(downloads.lists).map((version, index, all) => {

@@ -1,18 +1,19 @@
 import { join } from 'node:path';
-import type { Downloads, Servers } from '../../reconciler/sandbox-programs.ts';
+import type { Downloads, Servers } from '../../reconciler/local-programs.ts';
 
 const folder = join(import.meta.dirname, 'sandbox');
 
 export const downloads: Downloads = {
   lists: Object.fromEntries(
-    ['3.8.6', '3.9.6'].map((version) => [version, join(folder, `${version}.sha256`)]),
+    ['3.9.2', '4.4.0'].map((version) => [version, join(folder, `${version}.sha256`)]),
   ),
   // As in its own image.
-  folders: (version) => ({ [`/apache-zookeeper-${version}-bin/lib`]: '.', '/conf': join(folder, 'conf') }),
+  folders: () => ({ '/opt/kafka/libs': '.', '/opt/kafka/bin': join(folder, 'bin') }),
 };
 
 export const servers: Servers = {
-  image: 'zookeeper',
+  image: 'kafka',
+  repository: 'docker.io/apache',
   packages: ['default-jre-headless'],
   releases: {},
   downloads,
