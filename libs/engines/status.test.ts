@@ -114,7 +114,7 @@ test("an engine's error comes with its remedy", async () => {
   });
   assert.match(
     JSON.stringify(standingOf(decisionSchema.parse(decision))),
-    /"action":"save what you need of them/,
+    /"action":"save the data that you need/,
   );
 });
 
