@@ -30,7 +30,9 @@ const rulesFor = (
   why?: string,
 ): Rule[] =>
   grouped(types).map(([apiGroup, plurals]) => ({
-    ...{ apiGroup, resources: plurals.map((plural) => `${plural}${part}`), verbs },
+    apiGroup,
+    resources: plurals.map((plural) => `${plural}${part}`),
+    verbs,
     ...(why !== undefined && { why }),
   }));
 
@@ -51,7 +53,9 @@ const outsideRules: Record<string, Rule[]> = {
   'watcher.engineRules': rulesFor(outside, ['list', 'watch']),
   'watcher.definitionRules': [
     {
-      ...{ apiGroup: 'apiextensions.k8s.io', resources: ['customresourcedefinitions'], verbs: ['get'] },
+      apiGroup: 'apiextensions.k8s.io',
+      resources: ['customresourcedefinitions'],
+      verbs: ['get'],
       resourceNames: ['{{ .plural }}.{{ .group }}'],
     },
   ],
@@ -83,7 +87,9 @@ export function rightsTemplates(engines: readonly Engine[]): string {
     template('watcher.engineRules', [...rulesFor([...kinds, ...owned], ['list', 'watch'])]),
     template('watcher.definitionRules', [
       {
-        ...{ apiGroup: 'apiextensions.k8s.io', resources: ['customresourcedefinitions'], verbs: ['get'] },
+        apiGroup: 'apiextensions.k8s.io',
+        resources: ['customresourcedefinitions'],
+        verbs: ['get'],
         resourceNames: kinds.map(({ plural, group }) => `${plural}.${group}`),
         why: 'To see at the start that its kinds are installed, in a version that says all it needs.',
       },
@@ -101,7 +107,9 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         'Clusters that begin with a backup, and what clusters ask for by a schedule.',
       ),
       {
-        ...{ apiGroup: 'quorate.io', resources: ['backups', 'restores'], verbs: ['delete'] },
+        apiGroup: 'quorate.io',
+        resources: ['backups', 'restores'],
+        verbs: ['delete'],
         why: 'Of backups whose files were deleted by their age, and of drills that are over.',
       },
       ...rulesFor(
@@ -111,24 +119,33 @@ export function rightsTemplates(engines: readonly Engine[]): string {
       // To apply what is not there yet takes the right to create it as well.
       ...rulesFor(owned, ['create', 'delete', 'get', 'list', 'patch']),
       {
-        ...{ apiGroup: '', resources: ['pods/resize'], verbs: ['patch'] },
+        apiGroup: '',
+        resources: ['pods/resize'],
+        verbs: ['patch'],
         why: 'To give a running member other resources, from Kubernetes 1.33 on.',
       },
       {
-        ...{ apiGroup: '', resources: ['secrets'], verbs: ['create', 'get', 'patch'] },
+        apiGroup: '',
+        resources: ['secrets'],
+        verbs: ['create', 'get', 'patch'],
         why: 'For the passwords of clusters, and to tell applications how to connect. Their names are not known before, and none is listed or watched.',
       },
       {
-        ...{ apiGroup: '', resources: ['configmaps'], verbs: ['get'] },
+        apiGroup: '',
+        resources: ['configmaps'],
+        verbs: ['get'],
         why: 'For settings that a cluster keeps in a ConfigMap, to bring a change to its members.',
       },
       {
-        ...{ apiGroup: 'cert-manager.io', resources: ['certificates'] },
+        apiGroup: 'cert-manager.io',
+        resources: ['certificates'],
         verbs: ['create', 'delete', 'get', 'patch'],
         why: 'For clusters whose certificates an issuer of cert-manager makes.',
       },
       {
-        ...{ apiGroup: 'cert-manager.io', resources: ['certificaterequests'], verbs: ['get'] },
+        apiGroup: 'cert-manager.io',
+        resources: ['certificaterequests'],
+        verbs: ['get'],
         why: 'To tell why an issuer makes none.',
       },
     ]),

@@ -71,7 +71,9 @@ export async function authorityOf(identity: Identity): Promise<Authority> {
       const keys = await newKeys();
       const { notBefore, notAfter } = validity;
       const certificate = await x509.X509CertificateGenerator.create({
-        ...{ notBefore, notAfter, serialNumber: newSerial() },
+        notBefore,
+        notAfter,
+        serialNumber: newSerial(),
         subject: `CN=${commonName}`,
         issuer: own.subject,
         publicKey: keys.publicKey,

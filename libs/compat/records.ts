@@ -46,8 +46,14 @@ function subjectOf(args: Json): { subject?: string } {
 }
 
 const unknownOfPod = {
-  ...{ resourceVersion: '', nodeName: null, hasRun: true, containerId: null, changedFrom: null },
-  ...{ madeFor: null, hindrance: null, endsByMs: null },
+  resourceVersion: '',
+  nodeName: null,
+  hasRun: true,
+  containerId: null,
+  changedFrom: null,
+  madeFor: null,
+  hindrance: null,
+  endsByMs: null,
 };
 
 const unknownOfClaim = { resourceVersion: '', createdAtMs: 0, storageClass: null, size: null };

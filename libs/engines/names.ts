@@ -20,7 +20,9 @@ export const exampleCluster = {
   edited: "kubectl get etcd example-etcd-cluster -o yaml | sed 's/size: 3/size: 5/'",
   /** One to begin with on a Kubernetes that pulls images, for the notes of the chart. */
   first: {
-    ...{ apiVersion: 'etcd.database.coreos.com/v1beta2', kind: 'EtcdCluster' },
-    ...{ metadata: { name: 'example' }, spec: { size: 3 } },
+    apiVersion: 'etcd.database.coreos.com/v1beta2',
+    kind: 'EtcdCluster',
+    metadata: { name: 'example' },
+    spec: { size: 3 },
   },
 };

@@ -12,11 +12,19 @@ const word = z.string().regex(/^[a-z][a-z0-9]*$/);
 /** Enough to tell at the start what would otherwise fail in every pass. */
 const exported = z.object({
   engine: z.object({
-    ...{ name: word, version: z.number(), owned: z.array(z.unknown()) },
-    ...{ observe: callable, plan: callable, steps: z.record(z.string(), callable) },
+    name: word,
+    version: z.number(),
+    owned: z.array(z.unknown()),
+    observe: callable,
+    plan: callable,
+    steps: z.record(z.string(), callable),
     resource: z.object({
-      ...{ group: z.string(), version: z.string(), kind: z.string(), plural: word },
-      ...{ spec: z.instanceof(z.ZodType), status: z.instanceof(z.ZodType) },
+      group: z.string(),
+      version: z.string(),
+      kind: z.string(),
+      plural: word,
+      spec: z.instanceof(z.ZodType),
+      status: z.instanceof(z.ZodType),
     }),
   }),
 });

@@ -110,7 +110,11 @@ test("an engine's error comes with its remedy", async () => {
     scope: everything,
     now: node.nowMs,
     signal: new AbortController().signal,
-    ...{ id: 'pass', traceId: 'trace', worker: 'test', wokenBy: [], digestKey: 'a key' },
+    id: 'pass',
+    traceId: 'trace',
+    worker: 'test',
+    wokenBy: [],
+    digestKey: 'a key',
   });
   assert.match(
     JSON.stringify(standingOf(decisionSchema.parse(decision))),

@@ -12,7 +12,10 @@ export const plannerFor = <Spec, Said>(
   version: number,
   plan: (spec: Spec | undefined, facts: Facts<Said>, nowMs: number) => Plan,
 ): MembersPlanner<Spec, Said> => ({
-  ...{ name: rules.name, version, resource: rules.resource, plan },
+  name: rules.name,
+  version,
+  resource: rules.resource,
+  plan,
   margin: (facts) => marginOf(rules, facts),
   roles: ({ members }) =>
     Object.fromEntries(

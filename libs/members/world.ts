@@ -86,7 +86,12 @@ export function worldOf<Spec, Said>(
   const template = withPassword(rules.template(spec), facts);
   const { uid } = resource;
   return {
-    ...{ rules, spec, facts, resource, notes, nowMs },
+    rules,
+    spec,
+    facts,
+    resource,
+    notes,
+    nowMs,
     template: notes ? { ...template, version: notes.version } : template,
     wantedVersion: template.version,
     cluster: { namespace: facts.namespace, name: facts.name, uid },

@@ -39,7 +39,10 @@ const step = (name: string): Step => ({ step: name, why: name, subject: 'a-1', a
 /** What is foreseen where three serve and nothing has happened yet. */
 const foreseen = (plan: (facts: Facts) => Partial<Plan>) =>
   forecast(engine(plan), {
-    ...{ spec: null, resource: undefined, objects: [], nowMs: 7 },
+    spec: null,
+    resource: undefined,
+    objects: [],
+    nowMs: 7,
     facts: { serving: 3, at: 0 },
   });
 

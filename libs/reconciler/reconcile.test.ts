@@ -285,7 +285,9 @@ test('a secret reaches the plan, the steps and Kubernetes, and nothing of the re
     resource: { ...definition, spec: z.looseObject({ count: z.number() }) },
     observe: async () => ({ pods: [], env: spec.someEnv }) as never,
     plan: (given, facts) => ({
-      ...{ reason: 'Missing', message: '', status: undefined },
+      reason: 'Missing',
+      message: '',
+      status: undefined,
       steps: [
         { step: 'make', why: 'it is missing', args: { given, facts } },
         { step: 'refuse', why: 'to hear why', args: {} },

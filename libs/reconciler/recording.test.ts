@@ -17,9 +17,21 @@ const header = {
 const time = '2026-01-01T00:00:00.000Z';
 const key = 'etcd/default/example';
 const decision = readDecision({
-  ...{ format: 1, id: 'pass-1', kube: 'local', key, engine: { name: 'etcd', version: 2 }, worker: 'w' },
-  ...{ sequence: 1, wokenBy: ['u/1/added'], traceId: 't', time, spec: { size: 3 }, facts: {}, nowMs: 1 },
-  ...{ steps: [], durationMs: { observe: 0, plan: 0, act: 0 } },
+  format: 1,
+  id: 'pass-1',
+  kube: 'local',
+  key,
+  engine: { name: 'etcd', version: 2 },
+  worker: 'w',
+  sequence: 1,
+  wokenBy: ['u/1/added'],
+  traceId: 't',
+  time,
+  spec: { size: 3 },
+  facts: {},
+  nowMs: 1,
+  steps: [],
+  durationMs: { observe: 0, plan: 0, act: 0 },
 });
 const event = {
   subject: 'quorate.events.local.etcd.default.example.pods.example-1',

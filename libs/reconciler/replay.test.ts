@@ -11,8 +11,15 @@ const planner: Planner = {
   name: 'counter',
   version: 2,
   resource: {
-    ...{ group: 'test.quorate.io', version: 'v1', kind: 'Counter', plural: 'counters', singular: 'counter' },
-    ...{ shortNames: [], description: 'Wants pods.', status: z.object({}), printerColumns: [] },
+    group: 'test.quorate.io',
+    version: 'v1',
+    kind: 'Counter',
+    plural: 'counters',
+    singular: 'counter',
+    shortNames: [],
+    description: 'Wants pods.',
+    status: z.object({}),
+    printerColumns: [],
     spec: z.object({ count: z.number(), kind: z.string().default('plain') }),
   },
   plan(spec, facts, nowMs): Plan {
@@ -27,7 +34,10 @@ const planner: Planner = {
       reason: missing.length > 0 ? 'Missing' : 'Healthy',
       message: `${missing.length} missing at ${nowMs}`,
       steps: missing.map((name) => ({
-        ...{ step: 'make', subject: name, why: 'it is missing', args: { name, note: undefined } },
+        step: 'make',
+        subject: name,
+        why: 'it is missing',
+        args: { name, note: undefined },
       })),
       status: { conditions: [{ type: 'Available', status: 'True', reason: 'R', message: 'M' }], size: count },
     };
@@ -39,17 +49,19 @@ function recorded(
 ): Decision {
   const { specGiven = { count: 2 }, ...rest } = change;
   const base = {
-    ...{
-      format: 1,
-      id: 'p',
-      kube: 'local',
-      key: 'counter/default/one',
-      worker: 'w',
-      wokenBy: [],
-      traceId: 't',
-    },
-    ...{ engine: { name: 'counter', version: 2 }, time: '2026-01-01T00:00:00.000Z', nowMs: 7, steps: [] },
-    ...{ resource: { uid: 'u', generation: 1, resourceVersion: '1' }, facts: { pods: ['p0'] } },
+    format: 1,
+    id: 'p',
+    kube: 'local',
+    key: 'counter/default/one',
+    worker: 'w',
+    wokenBy: [],
+    traceId: 't',
+    engine: { name: 'counter', version: 2 },
+    time: '2026-01-01T00:00:00.000Z',
+    nowMs: 7,
+    steps: [],
+    resource: { uid: 'u', generation: 1, resourceVersion: '1' },
+    facts: { pods: ['p0'] },
     durationMs: { observe: 0, plan: 0, act: 0 },
     ...rest,
   };

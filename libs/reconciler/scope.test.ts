@@ -5,8 +5,16 @@ import type { ResourceDefinition } from '../kube/definition.ts';
 import { leftAlone, type Scope } from './scope.ts';
 
 const definition: ResourceDefinition = {
-  ...{ group: 'test.quorate.io', version: 'v1', kind: 'Example', plural: 'examples', singular: 'example' },
-  ...{ shortNames: [], description: '', spec: z.object({}), status: z.object({}), printerColumns: [] },
+  group: 'test.quorate.io',
+  version: 'v1',
+  kind: 'Example',
+  plural: 'examples',
+  singular: 'example',
+  shortNames: [],
+  description: '',
+  spec: z.object({}),
+  status: z.object({}),
+  printerColumns: [],
 };
 const clusterWide = { annotation: 'example.com/scope', value: 'clusterwide' };
 

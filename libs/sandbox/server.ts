@@ -50,8 +50,16 @@ export async function startApi(options: {
   const token = randomBytes(24).toString('base64url');
   const openApiV2 = createOpenApiV2(registry);
   const context = {
-    ...{ store, registry, openApiV2, history, faults: createFaults(), traffic: createTraffic() },
-    ...{ runtime, node, log, now },
+    store,
+    registry,
+    openApiV2,
+    history,
+    faults: createFaults(),
+    traffic: createTraffic(),
+    runtime,
+    node,
+    log,
+    now,
   };
   const server = createApiServer(context, certificate, token);
   // All of them, also those that are being opened or were upgraded, which the server does not count as its own.

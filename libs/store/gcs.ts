@@ -42,7 +42,10 @@ export function openGcs(
       const body = chunk.subarray(sent);
       const range = body.length === 0 ? '*' : `${start + sent}-${start + chunk.length - 1}`;
       const { status, headers } = await request({
-        ...{ url, method: 'PUT', body, signal },
+        url,
+        method: 'PUT',
+        body,
+        signal,
         headers: { 'content-range': `bytes ${range}/${size}` },
         validateStatus: (status) => [200, 201, 308, 404, 410].includes(status),
       });
@@ -62,7 +65,9 @@ export function openGcs(
     async write(name, source, signal) {
       const { headers } = await request({
         url: `${endpoint}/upload${objects}`,
-        ...{ params: { uploadType: 'resumable', name }, method: 'POST', signal },
+        params: { uploadType: 'resumable', name },
+        method: 'POST',
+        signal,
       });
       const url = headers.get('location') ?? '';
       let start = 0;
@@ -90,7 +95,9 @@ export function openGcs(
       do {
         const params = { prefix: beginningOf(folder), ...(pageToken && { pageToken }) };
         const { data } = await request<Page>({
-          ...{ url: endpoint + objects, params, signal },
+          url: endpoint + objects,
+          params,
+          signal,
         });
         found.push(...(data.items ?? []).map(({ name, size }) => ({ name, sizeBytes: Number(size) })));
         pageToken = data.nextPageToken;
@@ -99,7 +106,9 @@ export function openGcs(
     },
     async delete(name, signal) {
       await request({
-        ...{ url: urlOf(name), method: 'DELETE', signal },
+        url: urlOf(name),
+        method: 'DELETE',
+        signal,
         validateStatus: (status) => (status >= 200 && status < 300) || status === 404,
       });
     },

@@ -35,7 +35,8 @@ function kubeOf(printed: Record<string, string> = {}) {
   const requests = { cpu: '250m', memory: '1Gi' };
   const usage = [{ usage: { cpu: '12500000n', memory: '2048Ki' } }, { usage: { cpu: '500u' } }];
   return {
-    ...{ put, asked },
+    put,
+    asked,
     pod(name: string, phase = 'Running') {
       const volumeMounts = [
         { name: 'other', mountPath: '/other' },

@@ -7,7 +7,11 @@ import { amountsOf, type Lack, sum, type UsageSample } from './sample.ts';
 
 /** What metrics-server says that pods use. */
 export const podMetricsType: ResourceType = {
-  ...{ group: 'metrics.k8s.io', version: 'v1beta1', kind: 'PodMetrics', plural: 'pods', namespaced: true },
+  group: 'metrics.k8s.io',
+  version: 'v1beta1',
+  kind: 'PodMetrics',
+  plural: 'pods',
+  namespaced: true,
 };
 
 export interface Sampling {

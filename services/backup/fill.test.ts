@@ -24,8 +24,11 @@ async function backUp(t: TestContext, use: (parts: KeptPart[]) => Promise<void>)
     fill: (_hosts, kept) => use(kept),
   };
   const job = {
-    ...{ to: { claim: { name: 'backups' } }, isEncrypted: false, folder: 'shop/ns/orders/c/1' },
-    ...{ engine: 'shop', cluster: { kind: 'Shop', namespace: 'ns', name: 'orders', uid: 'c' } },
+    to: { claim: { name: 'backups' } },
+    isEncrypted: false,
+    folder: 'shop/ns/orders/c/1',
+    engine: 'shop',
+    cluster: { kind: 'Shop', namespace: 'ns', name: 'orders', uid: 'c' },
     hosts: ['orders-1'],
   };
   const place = { job, store: folderStore(home), cipher: undefined, password: undefined, signal: t.signal };

@@ -59,7 +59,13 @@ async function keep(store: Store, life: string, ...blocks: string[]): Promise<(L
 async function backUp(store: Store, logFile: string, sizeBytes = 0): Promise<void> {
   const takenAt = new Date().toISOString();
   const manifest: Manifest = {
-    ...{ format: 1, cluster, version: '1', takenAt, endedAt: takenAt, isEncrypted: true, logFile },
+    format: 1,
+    cluster,
+    version: '1',
+    takenAt,
+    endedAt: takenAt,
+    isEncrypted: true,
+    logFile,
     parts: [{ name: 'data', sizeBytes, sha256: '' }],
   };
   const text = Readable.from([JSON.stringify(manifest)], { objectMode: false });
@@ -70,7 +76,11 @@ async function backUp(store: Store, logFile: string, sizeBytes = 0): Promise<voi
 async function fetched(store: Store, seconds: number, ...files: string[]): Promise<string[]> {
   const dataFolder = join(folder, `member-${seconds}`);
   const job = {
-    ...{ ...place, folder: `${home}/backup`, engine: 'shop', dataFolder, share: { index: 0, of: 1 } },
+    ...place,
+    folder: `${home}/backup`,
+    engine: 'shop',
+    dataFolder,
+    share: { index: 0, of: 1 },
   };
   await fetchLog({ job, store, cipher, signal }, new Date(begunMs + seconds * 1000).toISOString());
   return files.map((file) => readFileSync(join(dataFolder, 'backup/log', file), 'utf8'));

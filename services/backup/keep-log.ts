@@ -71,7 +71,13 @@ export const saidOf = ({ sinceMs, untilMs, trouble }: LogProgress, nowMs: number
 
 /** Before the first piece of a stretch there is one of nothing. */
 const firstOf = (stretch: string): LogPiece => ({
-  ...{ stretch, number: 0, untilMs: timeInName(stretch), file: '', offset: 0, sizeBytes: 0, sha256: '' },
+  stretch,
+  number: 0,
+  untilMs: timeInName(stretch),
+  file: '',
+  offset: 0,
+  sizeBytes: 0,
+  sha256: '',
 });
 
 /**

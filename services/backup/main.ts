@@ -133,7 +133,9 @@ async function takeFrom(job: TakeJob, ended: AbortSignal) {
   tell((_request, reply) => reply.end(JSON.stringify(told)));
   return take({
     ...(await placeOf(job)),
-    ...{ job, copying: await copyingOf(job.engine), now: () => new Date() },
+    job,
+    copying: await copyingOf(job.engine),
+    now: () => new Date(),
     ...accessFor(job, signal),
     progress: (doneBytes, expectedBytes) => Object.assign(told, { doneBytes, expectedBytes }),
   });

@@ -61,7 +61,8 @@ async function inTurn(pieces: LogPiece[], read: (piece: LogPiece) => Promise<voi
 }
 
 const partOf = (reading: Reading, piece: LogPiece) => ({
-  ...{ ...reading, name: pieceName(piece) },
+  ...reading,
+  name: pieceName(piece),
   check: checkPart({ ...piece, name: piece.file }),
 });
 

@@ -40,7 +40,10 @@ function at(
   const named = `${time.slice(0, 19).replaceAll(/[-:]/g, '')}-1`;
   const about = more.cluster ?? cluster;
   const job: TakeJob = {
-    ...{ ...place, engine: 'shop', cluster: about, hosts: ['orders-1'] },
+    ...place,
+    engine: 'shop',
+    cluster: about,
+    hosts: ['orders-1'],
     folder: `shop/ns/orders/${about.uid}/${named}`,
     ...more,
   };

@@ -76,12 +76,16 @@ export async function take(taking: Taking): Promise<Taken> {
   const { version, revision, from, logFile } = copy;
   const counted = counts && { counts };
   const taken = {
-    ...{ sizeBytes: doneBytes, version, from, ...counted },
+    sizeBytes: doneBytes,
+    version,
+    from,
+    ...counted,
     ...(revision !== undefined && { revision }),
   };
   if (job.fileOf) {
     return {
-      ...{ ...taken, deleted: [] },
+      ...taken,
+      deleted: [],
       ...(job.isDated && (await deleteOldFiles({ job: taking.job, newest: job.folder, store, signal }))),
     };
   }

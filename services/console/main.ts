@@ -18,6 +18,7 @@ await runService('console', consoleSettings, async ({ config, log, signal, healt
       isListening = true;
       log.info({ port }, 'the console listens');
     },
-    ...{ log, signal },
+    log,
+    signal,
   });
 });

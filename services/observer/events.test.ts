@@ -39,8 +39,12 @@ function decided(steps: Partial<StepRecord>[] = [], more: Partial<Decision> = {}
 
 const conditions = (...each: [string, WrittenCondition['status'], string?][]): WrittenStatus => ({
   conditions: each.map(([type, status, reason = 'R']) => ({
-    ...{ type, status, reason, message: `${type} message` },
-    ...{ lastTransitionTime: time, lastUpdateTime: time },
+    type,
+    status,
+    reason,
+    message: `${type} message`,
+    lastTransitionTime: time,
+    lastUpdateTime: time,
   })),
 });
 

@@ -12,11 +12,19 @@ export async function tellRefusal(kube: Kube, { secret, error }: Refusal, now: D
   const time = `${now.toISOString().slice(0, 19)}Z`;
   try {
     await kube.create(resourceTypes.event, {
-      ...{ apiVersion: 'v1', kind: 'Event', type: 'Warning', reason: 'KubeNotServed', message },
+      apiVersion: 'v1',
+      kind: 'Event',
+      type: 'Warning',
+      reason: 'KubeNotServed',
+      message,
       metadata: { name: `${name}.${hash}`, namespace: namespace ?? 'default' },
       involvedObject: { apiVersion: 'v1', kind: 'Secret', name, namespace, uid, resourceVersion },
-      ...{ firstTimestamp: time, lastTimestamp: time, count: 1, source: { component: 'quorate' } },
-      ...{ reportingComponent: 'quorate', reportingInstance: 'observer' },
+      firstTimestamp: time,
+      lastTimestamp: time,
+      count: 1,
+      source: { component: 'quorate' },
+      reportingComponent: 'quorate',
+      reportingInstance: 'observer',
     });
   } catch (problem) {
     // Another observer was first.

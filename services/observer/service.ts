@@ -29,7 +29,9 @@ export function observerService(engines: Engine[]): Service<typeof observerSetti
     const counting = countingKubes(metrics, bus);
     health.ready({ NATS: bus.connected, 'Kubernetes API': kubes.home.answers });
     await serveKubes({
-      ...{ ...kubes, log, signal },
+      ...kubes,
+      log,
+      signal,
       refused: (refusal) => tellRefusal(kubes.home, refusal, new Date()),
       serve: (kube, _log, kubeSignal) => {
         const counted = counting(kube);

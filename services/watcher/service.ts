@@ -31,10 +31,18 @@ export function watcherService(engines: WatchedEngine[]): Service<typeof watcher
     health.ready({ NATS: bus.connected, 'Kubernetes API': kubes.home.answers });
     try {
       await serveKubes({
-        ...{ ...kubes, log, signal },
+        ...kubes,
+        log,
+        signal,
         serve: (kube, kubeLog, kubeSignal) =>
           runWatcher({
-            ...{ kube, bus, engines, digestKey, tracing, log: kubeLog, signal: kubeSignal },
+            kube,
+            bus,
+            engines,
+            digestKey,
+            tracing,
+            log: kubeLog,
+            signal: kubeSignal,
             published: (changed) => noteLag(kube.id, changed),
             seen: backups.see,
           }).finally(() => backups.forget(kube.id)),

@@ -71,7 +71,14 @@ export async function runWatcher(options: WatcherOptions): Promise<void> {
   const followers = kinds.flatMap((kind) =>
     places.map((place) =>
       createFollower({
-        ...{ kube, kind, ...place, context, delivery, tracing, log, outage: outageOfOne() },
+        kube,
+        kind,
+        ...place,
+        context,
+        delivery,
+        tracing,
+        log,
+        outage: outageOfOne(),
         ...(silenceMs === undefined ? {} : { silenceMs }),
         ...(published === undefined ? {} : { published }),
         ...(options.seen && kind.engine !== undefined && { seen: options.seen }),

@@ -9,16 +9,20 @@ import { type Outbox, openOutbox } from './outbox.ts';
 const key = { engine: 'etcd', namespace: 'default', name: 'a' };
 const pass = (id: string, seen: number, name = 'a'): Decision =>
   readDecision({
-    ...{
-      format: 1,
-      id,
-      kube: 'local',
-      key: `etcd/default/${name}`,
-      engine: { name: 'etcd', version: 2 },
-      worker: 'w',
-    },
-    ...{ wokenBy: [], traceId: 't', time: '2026-01-01T00:00:00.000Z', nowMs: 1, spec: {}, facts: { seen } },
-    ...{ steps: [], durationMs: { observe: 1, plan: 1, act: 1 } },
+    format: 1,
+    id,
+    kube: 'local',
+    key: `etcd/default/${name}`,
+    engine: { name: 'etcd', version: 2 },
+    worker: 'w',
+    wokenBy: [],
+    traceId: 't',
+    time: '2026-01-01T00:00:00.000Z',
+    nowMs: 1,
+    spec: {},
+    facts: { seen },
+    steps: [],
+    durationMs: { observe: 1, plan: 1, act: 1 },
   });
 
 const held = new AbortController().signal;

@@ -8,15 +8,19 @@ function pass(change: Partial<Decision> = {}): Decision {
   passes++;
   return {
     ...readDecision({
-      ...{
-        format: 1,
-        kube: 'local',
-        key: 'etcd/default/a',
-        engine: { name: 'etcd', version: 2 },
-        worker: 'w',
-      },
-      ...{ wokenBy: [], traceId: 't', spec: {}, facts: { seen: 1 }, nowMs: passes, steps: [] },
-      ...{ id: `pass-${passes}`, time: new Date(passes * 1000).toISOString() },
+      format: 1,
+      kube: 'local',
+      key: 'etcd/default/a',
+      engine: { name: 'etcd', version: 2 },
+      worker: 'w',
+      wokenBy: [],
+      traceId: 't',
+      spec: {},
+      facts: { seen: 1 },
+      nowMs: passes,
+      steps: [],
+      id: `pass-${passes}`,
+      time: new Date(passes * 1000).toISOString(),
       durationMs: { observe: passes, plan: 0, act: 0 },
     }),
     ...change,

@@ -13,9 +13,11 @@ test('when Redis has lost what was due, deleted clusters are woken as well whose
   const kube = createMemoryKube();
   const put = (name: string, more: object) =>
     kube.put(resourceTypes.claim, {
-      ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim' },
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
       metadata: {
-        ...{ name, namespace: 'shop' },
+        name,
+        namespace: 'shop',
         labels: { [labels.engine]: 'redis', [labels.cluster]: 'cache', ...more },
       },
     });

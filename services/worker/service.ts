@@ -40,7 +40,10 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
     tellKubes(metrics, kubes.present);
     const bus = await connectBus({
       ...natsAccess(config),
-      ...{ name: `worker ${instance}`, streams: retentionOf(config), log, signal },
+      name: `worker ${instance}`,
+      streams: retentionOf(config),
+      log,
+      signal,
     });
     const observed = workerMetrics(metrics, bus);
     const usage = {
@@ -70,7 +73,14 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
       const looks = createLooks({ periodMs, count: counts.look });
       const look = lookAt({ engines, scope, looks });
       const pass = reconcile({
-        ...{ kube, engines, scope, looks, worker: instance, digestKey, tracing, log: kubeLog },
+        kube,
+        engines,
+        scope,
+        looks,
+        worker: instance,
+        digestKey,
+        tracing,
+        log: kubeLog,
         record(key, decision, signal) {
           counts.pass(decision);
           return outbox.send(key, decision, signal);
@@ -99,8 +109,14 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
         health.ready({ NATS: bus.connected, Redis: tasks.connected, 'Kubernetes API': kube.answers });
       await Promise.all([
         dispatch({
-          ...{ bus, tasks, engines, kube: kube.id, stored: counts.event, tracing },
-          ...{ log: kubeLog, signal: kubeSignal },
+          bus,
+          tasks,
+          engines,
+          kube: kube.id,
+          stored: counts.event,
+          tracing,
+          log: kubeLog,
+          signal: kubeSignal,
         }),
         resync({
           kube,

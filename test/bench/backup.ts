@@ -98,7 +98,9 @@ async function measurePlace(options: {
     if (command === 'settle') await mkdir(join(own, 'data/restored'));
     const beganMs = performance.now();
     await run(bubblewrapArguments(box, process.getuid?.() !== 0), {
-      ...{ ...baseEnvironment('bench'), NODE_OPTIONS: `${heapOfPod} --import=${meter}`, ...environment },
+      ...baseEnvironment('bench'),
+      NODE_OPTIONS: `${heapOfPod} --import=${meter}`,
+      ...environment,
     });
     const seconds = (performance.now() - beganMs) / 1000;
     const used = JSON.parse(await readFile(join(own, 'used/used'), 'utf8')) as NodeJS.ResourceUsage;

@@ -73,8 +73,12 @@ function statefulSet(name: string, withClaims: boolean): KubeObject {
   const own = `${name}-4`;
   const seeds = [0, 1, 2];
   const pod = memberPod(etcdRules, {
-    ...{ cluster, spec, template: etcdRules.template(spec), number: 4 },
-    ...{ start: { as: 'seed', seeds }, claimName: withClaims ? 'data' : undefined },
+    cluster,
+    spec,
+    template: etcdRules.template(spec),
+    number: 4,
+    start: { as: 'seed', seeds },
+    claimName: withClaims ? 'data' : undefined,
   });
   const podSpec = JSON.parse(JSON.stringify(pod['spec']).replaceAll(own, '$(POD_NAME)')) as {
     hostname?: string;

@@ -320,8 +320,11 @@ test('an installed Quorate is reached by the kubeconfig alone; without the right
   await writeFile(standIn, script);
   await chmod(standIn, 0o755);
   const container = {
-    ...{ name: 'operator', image: `quay.io/coreos/etcd:v${version}`, command: ['sleep', '3600'] },
-    ...{ env: [{ name: 'REDIS_URL', value: 'redis://127.0.0.1' }], ports: [{ containerPort: 4222 }] },
+    name: 'operator',
+    image: `quay.io/coreos/etcd:v${version}`,
+    command: ['sleep', '3600'],
+    env: [{ name: 'REDIS_URL', value: 'redis://127.0.0.1' }],
+    ports: [{ containerPort: 4222 }],
   };
   const metadata = { name: 'quorate-operator-0', labels: { 'app.kubernetes.io/name': 'quorate' } };
   await kubectl.feed('apply', {
@@ -347,7 +350,8 @@ test('an installed Quorate is reached by the kubeconfig alone; without the right
   const planned = await planning;
   assert.match(await readFile(calls, 'utf8'), /--container operator .* -- quorate plan --json/);
   const forced = await fetch(new URL('api/apply', reading.address), {
-    ...{ method: 'POST', headers: { authorization: planned.request().headers()['authorization'] ?? '' } },
+    method: 'POST',
+    headers: { authorization: planned.request().headers()['authorization'] ?? '' },
     body: JSON.stringify({ ...planned.request().postDataJSON(), digest: (await planned.json()).digest }),
   });
   assert.equal(forced.status, 403);

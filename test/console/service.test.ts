@@ -87,7 +87,9 @@ const far = await startApi(
   ).flat(),
 );
 const registration = {
-  ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'far', labels: { 'quorate.io/kube': 'far' } } },
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: 'far', labels: { 'quorate.io/kube': 'far' } },
   data: { kubeconfig: await readFile(far.kubeconfigPath, 'base64') },
 };
 const home = await startApi([...clusterOf('shop', 'carts'), ...clusterOf('bank', 'accounts'), registration]);
@@ -108,7 +110,8 @@ const service = startService(
   [process.execPath, container?.command.at(-1)?.replace('/app/', '') ?? ''],
   {
     ...Object.fromEntries((container?.env ?? []).map(({ name, value }) => [name, value])),
-    ...{ ...settings, QUORATE_CONSOLE_PORT: '0' },
+    ...settings,
+    QUORATE_CONSOLE_PORT: '0',
   },
 );
 const port = await until(

@@ -67,8 +67,17 @@ export async function createCredentials(
   const user = createUser();
   // What is not said is not allowed.
   const unlimited = {
-    ...{ conn: -1, subs: -1, data: -1, payload: -1, exports: -1, imports: -1, wildcards: true },
-    ...{ mem_storage: -1, disk_storage: -1, streams: -1, consumer: -1 },
+    conn: -1,
+    subs: -1,
+    data: -1,
+    payload: -1,
+    exports: -1,
+    imports: -1,
+    wildcards: true,
+    mem_storage: -1,
+    disk_storage: -1,
+    streams: -1,
+    consumer: -1,
   };
   const operatorJwt = await encodeOperator('test', operator, { system_account: system.getPublicKey() });
   const systemJwt = await encodeAccount('system', system, {}, { signer: operator });

@@ -152,7 +152,10 @@ describe('the Kubernetes client', () => {
         assert.equal((await kube.list(resourceTypes.node)).items.length, 1);
         const { signal } = new AbortController();
         const watch = await kube.openWatch(pod, {
-          ...{ namespace: 'mine', resourceVersion: '7', timeoutSeconds: 1, signal },
+          namespace: 'mine',
+          resourceVersion: '7',
+          timeoutSeconds: 1,
+          signal,
         });
         // Given up before its end, it says so.
         watch.on('error', () => {});

@@ -33,14 +33,17 @@ export const stores: Record<string, () => Promise<TestStore>> = {
     const dir = await mkdtemp(join(tmpdir(), 'quorate-store-'));
     const opening: TestStore['opening'] = [{ claim: { name: bucket, prefix: 'quorate' } }, {}, dir];
     return {
-      ...{ opening, store: await openStore(...opening) },
+      opening,
+      store: await openStore(...opening),
       stop: () => rm(dir, { recursive: true, force: true }),
     };
   },
   /** It verifies signatures, as Amazon does. */
   async s3() {
     const server = await serve({
-      ...{ ...http, name: 'rclone', program: await storePrograms.rclone() },
+      ...http,
+      name: 'rclone',
+      program: await storePrograms.rclone(),
       arguments: (port, dir) => [
         ...['serve', 's3', '--auth-key', 'quorate,ours-alone', dir, '--addr', `127.0.0.1:${port}`],
       ],
@@ -56,7 +59,9 @@ export const stores: Record<string, () => Promise<TestStore>> = {
   async azure() {
     const main = await storePrograms.azurite();
     const server = await serve({
-      ...{ ...http, name: 'azurite', program: process.execPath },
+      ...http,
+      name: 'azurite',
+      program: process.execPath,
       arguments: (port) => [
         ...[main, '--blobHost', '127.0.0.1', '--blobPort', String(port), '--inMemoryPersistence'],
         // Azure's client may be newer than what it knows.
@@ -87,7 +92,9 @@ export const stores: Record<string, () => Promise<TestStore>> = {
     const packages = dirname(dirname(await storePrograms.gcsEmulator()));
     const server = await serve({
       // `env` becomes the program that it is told of.
-      ...{ ...http, name: 'gcs-emulator', program: 'env' },
+      ...http,
+      name: 'gcs-emulator',
+      program: 'env',
       arguments: (port, dir) => [
         ...[`PYTHONPATH=${packages}`, 'python3', '-m', 'gcp_storage_emulator', '--data-dir', dir],
         ...['start', '--quiet', '--host', '127.0.0.1', '--port', String(port), '--default-bucket', bucket],
@@ -105,7 +112,8 @@ async function opened(
   secret: Record<string, string>,
 ): Promise<TestStore> {
   return {
-    ...{ server, opening: [place, secret, ''] },
+    server,
+    opening: [place, secret, ''],
     store: await openStore(place, secret, ''),
     absent: await openStore(absent, secret, ''),
     stop: async () => {

@@ -20,7 +20,9 @@ const backup = (name: string, more: object = place) =>
   own('Backup', name, { cluster: { kind: 'EtcdCluster', name: 'kept' }, ...more });
 const claim = (name: string) =>
   stage.apply({
-    ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name } },
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   });
 const isComplete = async (name: string) =>
@@ -100,12 +102,16 @@ describe('backups', () => {
     const file = `/backups/${location}/snapshot.db`;
     const command = ['sh', '-c', `printf damaged | dd of=${file} bs=1 seek=1000 conv=notrunc`];
     await stage.apply({
-      ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'vandal' } },
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'vandal' },
       spec: {
         restartPolicy: 'Never',
         containers: [
           {
-            ...{ name: 'vandal', image: agentImage, command },
+            name: 'vandal',
+            image: agentImage,
+            command,
             volumeMounts: [{ name: 'backups', mountPath: '/backups' }],
           },
         ],

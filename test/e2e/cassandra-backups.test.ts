@@ -132,7 +132,9 @@ describe('a backup of all kinds of data', () => {
         config: { materialized_views_enabled: true },
       });
       await stage.apply({
-        ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        metadata: { name: 'backups' },
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
       });
       await cluster.rests(1);

@@ -13,11 +13,14 @@ const definitions = [resourceTypes.certificate, resourceTypes.certificateRequest
     kind: 'CustomResourceDefinition',
     metadata: { name: `${plural}.${group}` },
     spec: {
-      ...{ group, scope: 'Namespaced' },
+      group,
+      scope: 'Namespaced',
       names: { kind, plural, singular: kind.toLowerCase(), listKind: `${kind}List` },
       versions: [
         {
-          ...{ name: version, served: true, storage: true },
+          name: version,
+          served: true,
+          storage: true,
           schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
         },
       ],
@@ -43,7 +46,9 @@ export function certManagerOn(stage: Stage) {
       const { kind, group, version } = resourceTypes.certificateRequest;
       await asked(name);
       await stage.apply({
-        ...{ apiVersion: `${group}/${version}`, kind, metadata: { name: `${name}-1` } },
+        apiVersion: `${group}/${version}`,
+        kind,
+        metadata: { name: `${name}-1` },
         status: { conditions: [{ type: 'Ready', status: 'False', reason: 'Pending', message }] },
       });
     },
@@ -51,7 +56,10 @@ export function certManagerOn(stage: Stage) {
     async issue(name: string, authority: Authority): Promise<Record<string, string>> {
       const entries = await issuedFor(await asked(name), authority);
       await stage.apply({
-        ...{ apiVersion: 'v1', kind: 'Secret', type: 'kubernetes.io/tls', metadata: { name } },
+        apiVersion: 'v1',
+        kind: 'Secret',
+        type: 'kubernetes.io/tls',
+        metadata: { name },
         data: dataOf(entries),
       });
       return entries;

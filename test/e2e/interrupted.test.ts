@@ -45,7 +45,8 @@ interface Engine {
 const engines: Record<string, Engine> = {
   etcd: { life: etcdLife, copy: { spec: { size: 1 }, members: 1 }, needed: async (pods) => pods.slice(1) },
   redis: {
-    ...{ life: redisLife, copy: { spec: { replicas: 0 }, members: 3 } },
+    life: redisLife,
+    copy: { spec: { replicas: 0 }, members: 3 },
     async needed(pods) {
       const [endpoint = ''] = addressesOf(pods, redisLife.port);
       const slots = await askServer(endpoint, { timeoutMs: 30_000 }, 'CLUSTER', 'SLOTS');
@@ -57,7 +58,10 @@ const engines: Record<string, Engine> = {
 
 /** A cluster that clients write to, with a store of its own. */
 const sideOf = async ([name, engine]: [string, Engine]) => ({
-  ...{ ...engine, ...(await startStoreForPods(stage)), name, cluster: living(seen, name, engine.life) },
+  ...engine,
+  ...(await startStoreForPods(stage)),
+  name,
+  cluster: living(seen, name, engine.life),
   /** By the name of a backup: verifies the writes that were acknowledged before it. */
   promised: new Map<string, (endpoints: string[]) => Promise<void>>(),
 });

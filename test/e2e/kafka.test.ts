@@ -266,7 +266,9 @@ describe('a backup of a cluster with TLS and users', () => {
     await ask((connection) => kafka.offsetCommitV8.api.async(connection, 'mail', -1, '', null, position));
 
     await stage.apply({
-      ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: 'backups' },
       spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
     });
     const key = {

@@ -54,11 +54,15 @@ test('it gets another major version while clients write, and goes back when a pe
   timeout,
 }, async (t) => {
   await stage.apply({
-    ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'known-password' } },
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'known-password' },
     stringData: { password: 'known to the test' },
   });
   await stage.apply({
-    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Postgres', metadata: { name: 'shop' } },
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Postgres',
+    metadata: { name: 'shop' },
     spec: { version: older, members: 1, storage: { size: '1Gi' }, password: { secret: 'known-password' } },
   });
   await runs(older, 1);
@@ -105,7 +109,9 @@ test('it gets another major version while clients write, and goes back when a pe
 
 test('nothing begins where the volume has no room for what is written meanwhile', { timeout }, async () => {
   const large = (version: string) => ({
-    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Postgres', metadata: { name: 'large' } },
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Postgres',
+    metadata: { name: 'large' },
     // No disk has a quarter of that.
     spec: { version, members: 1, storage: { size: '900Ti' } },
   });

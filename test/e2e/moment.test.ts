@@ -28,7 +28,9 @@ const [older] = Object.keys(mysql.downloads?.lists ?? {});
 
 const databases: Database[] = [
   {
-    ...{ name: 'shop', apiVersion: 'quorate.io/v1alpha1', kind: 'Postgres' },
+    name: 'shop',
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Postgres',
     spec: { members: 2, storage: { size: '1Gi' }, tls: {} },
     container: 'postgres',
     client: ['psql', 'app', '--no-psqlrc', '-qtAc'],
@@ -36,15 +38,22 @@ const databases: Database[] = [
     limitMs: 240_000,
   },
   {
-    ...{ name: 'store', apiVersion: 'mysql.oracle.com/v1alpha1', kind: 'Cluster' },
+    name: 'store',
+    apiVersion: 'mysql.oracle.com/v1alpha1',
+    kind: 'Cluster',
     needs: [
       {
-        ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'small' } },
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { name: 'small' },
         data: { 'my.cnf': '[mysqld]\nperformance_schema=OFF\ninnodb_buffer_pool_size=32M\n' },
       },
     ],
     spec: {
-      ...{ version: older, members: 3, config: { name: 'small' }, databases: [{ name: 'app' }] },
+      version: older,
+      members: 3,
+      config: { name: 'small' },
+      databases: [{ name: 'app' }],
       volumeClaimTemplate: { spec: { resources: { requests: { storage: '1Gi' } } } },
     },
     container: 'mysql',
@@ -100,7 +109,9 @@ describe('back to any moment', { concurrency: true }, () => {
     }, async () => {
       const claim = `${name}-backups`;
       await stage.apply({
-        ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: claim } },
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        metadata: { name: claim },
         spec: { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } },
       });
       for (const object of needs) await stage.apply(object);

@@ -331,7 +331,9 @@ async function restoresOneMoment(t: TestContext, set: ReplicaSet): Promise<Repli
   };
   const claim = { name: `${name}-backups` };
   await stage.apply({
-    ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: claim },
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: claim,
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   });
   const before = await counter.goesOn();

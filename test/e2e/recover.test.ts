@@ -29,7 +29,9 @@ test('a majority is lost for good: a person chooses, and the cluster goes on wit
   // It may have said so before the claims were gone, and another pass says that.
   await cluster.says('Blocked', 'QuorumLost', RegExp(`${leader} has no pod and no claim`));
   await stage.apply({
-    ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'rescue' } },
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'rescue' },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   });
   const shown = await quorate(stage, 'recover', key);

@@ -48,7 +48,10 @@ export function replicaSet(seen: Seen, name: string) {
   }
 
   return {
-    ...{ ...living, secret, application, at },
+    ...living,
+    secret,
+    application,
+    at,
     members: () => living.pods().map(({ metadata }) => metadata.name),
     ask: (member: string, command: Document) => at(member, (client) => client.db('admin').command(command)),
     /** The numbers that a collection of the application has, in order. */
@@ -97,7 +100,8 @@ export async function startCounter({ application, until }: ReplicaSet, collectio
     return counted;
   }
   return {
-    ...{ failures, goesOn },
+    failures,
+    goesOn,
     /** The longest pause since this was last asked, in seconds. */
     takePauseSeconds() {
       const seconds = Math.round(longestPauseMs / 100) / 10;

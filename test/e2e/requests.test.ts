@@ -44,7 +44,9 @@ async function succeeded(kind: string, name: string): Promise<Record<string, unk
 }
 
 await stage.apply({
-  ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: awsSecret } },
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: awsSecret },
   stringData: {
     credentials: '[default]\naws_access_key_id = quorate\naws_secret_access_key = ours-alone\n',
     // The examples name no endpoint.

@@ -35,7 +35,11 @@ export async function startStoreForPods(stage: Stage, kind = 's3'): Promise<Stor
     await started.stop();
   });
   return {
-    ...{ store, server, files, link, endpoint: `http://${host ?? '127.0.0.1'}:${link.port}` },
+    store,
+    server,
+    files,
+    link,
+    endpoint: `http://${host ?? '127.0.0.1'}:${link.port}`,
     credentials: opening[1],
     skip:
       stage.bench.kubernetes === 'real' &&

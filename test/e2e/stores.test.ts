@@ -34,11 +34,13 @@ for (const [name, stringData] of Object.entries(secrets))
 /** By the name of the store: how a Backup names it, if it can, and how an EtcdBackup does. */
 const places = {
   abs: {
-    ...{ store: azure.store, theirs: { ...atAzure, absSecret: 'abs' } },
+    store: azure.store,
+    theirs: { ...atAzure, absSecret: 'abs' },
     to: { azure: { ...atAzure, container: 'backups', prefix: 'quorate', secret: 'azure' } },
   },
   gcs: {
-    ...{ store: gcs.store, theirs: { endpoint: gcs.endpoint, gcpSecret: 'gcs' } },
+    store: gcs.store,
+    theirs: { endpoint: gcs.endpoint, gcpSecret: 'gcs' },
     to: { gcs: { endpoint: gcs.endpoint, bucket: 'backups', prefix: 'quorate', secret: 'gcs' } },
   },
   oss: { store: s3.store, theirs: { endpoint: s3.endpoint, ossSecret: 'oss' }, to: undefined },

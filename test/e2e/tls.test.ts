@@ -93,11 +93,15 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       const { uri, 'ca.crt': authority } = await secret('own-app');
       assert.deepEqual([uri, authority], [`https://${host}:2379`, known.authority]);
       await stage.apply({
-        ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' } },
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        metadata: { name: 'backups' },
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
       });
       await stage.apply({
-        ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Backup', metadata: { name: 'secured' } },
+        apiVersion: 'quorate.io/v1alpha1',
+        kind: 'Backup',
+        metadata: { name: 'secured' },
         spec: { cluster: { kind: 'EtcdCluster', name: 'own' }, to: { claim: { name: 'backups' } } },
       });
       const isComplete = async () =>
@@ -215,7 +219,8 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       ];
       for (const [name, file, names] of named) {
         const { certificate, key } = await authority.issue({
-          ...{ commonName: file, usages: ['server', 'client'] },
+          commonName: file,
+          usages: ['server', 'client'],
           names,
         });
         Object.assign(known, { authority: authority.certificate, certificate, key });
@@ -234,7 +239,9 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       const [pod] = cluster.pods();
       const { authority = '' } = known;
       const { certificate, key } = await (await createAuthority('else', yearFrom(new Date()))).issue({
-        ...{ commonName: 'else', usages: ['client'], names: ['else'] },
+        commonName: 'else',
+        usages: ['client'],
+        names: ['else'],
       });
       const client = comingTo('example', { authority, certificate, key })(
         `${ipOf(pod as KubeObject)}:2379`,

@@ -27,7 +27,10 @@ const dir = await mkdtemp(join(tmpdir(), 'quorate-app-'));
 let kubeconfigPath = '';
 const server = manageProcess(
   sandbox({
-    ...{ dir, images: {}, environment: process.env, port: await freePort() },
+    dir,
+    images: {},
+    environment: process.env,
+    port: await freePort(),
     main: join(import.meta.dirname, '../../libs/sandbox/main.ts'),
     logPath: join(dir, 'log'),
     onReady(path) {
@@ -49,7 +52,8 @@ const signal = AbortSignal.timeout(280_000);
 const type = resourceTypeOf(appResource);
 const shell = (script: string) => ['sh', '-c', script];
 const spec = {
-  ...{ members: 2, image: 'script' },
+  members: 2,
+  image: 'script',
   command: shell('trap "exit 0" TERM; sleep 1000 & wait'),
   role: shell('case $(hostname) in *-0) echo primary ;; *) echo replica ;; esac'),
   leave: shell('test -e /data/copied || { echo still copying; exit 1; }'),
@@ -57,23 +61,25 @@ const spec = {
 
 const pass = (): Promise<Decision> =>
   runPass({
-    ...{ engine: app as Engine, kube, key: { engine: 'app', namespace, name: 'db' } },
+    engine: app as Engine,
+    kube,
+    key: { engine: 'app', namespace, name: 'db' },
     scope: { namespaces: undefined, annotatedOnly: false },
-    ...{
-      wokenBy: [],
-      id: randomUUID(),
-      traceId: '',
-      worker: 'test',
-      digestKey: 'a key',
-      now: Date.now,
-      signal,
-    },
+    wokenBy: [],
+    id: randomUUID(),
+    traceId: '',
+    worker: 'test',
+    digestKey: 'a key',
+    now: Date.now,
+    signal,
   });
 
 test('members of an App say what they are, and leave when they may', async () => {
   await installCrds(kube, [crdOf(appResource)], { log: createTestLog(), signal });
   await kube.create(type, {
-    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'App', metadata: { namespace, name: 'db' } },
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'App',
+    metadata: { namespace, name: 'db' },
     spec,
   });
   const { facts } = await until('all is well', async () => {

@@ -190,16 +190,16 @@ describe('the values of the chart', () => {
       (container?.env ?? []).map(({ name, value, valueFrom }) => [name, value ?? valueFrom?.secretKeyRef]),
     );
     assert.deepEqual(environment, {
-      ...{ NODE_COMPILE_CACHE: '/app/compiled', NODE_COMPILE_CACHE_PORTABLE: '1', MALLOC_ARENA_MAX: '1' },
-      ...{
-        LOG_LEVEL: 'info',
-        QUORATE_KUBE: 'local',
-        QUORATE_KUBE_REQUESTS_PER_SECOND: '200',
-        QUORATE_KUBE_BURST: '400',
-        QUORATE_HTTP_PORT: '8080',
-        QUORATE_CONCURRENCY: '20',
-        QUORATE_USAGE_MS: '900000',
-      },
+      NODE_COMPILE_CACHE: '/app/compiled',
+      NODE_COMPILE_CACHE_PORTABLE: '1',
+      MALLOC_ARENA_MAX: '1',
+      LOG_LEVEL: 'info',
+      QUORATE_KUBE: 'local',
+      QUORATE_KUBE_REQUESTS_PER_SECOND: '200',
+      QUORATE_KUBE_BURST: '400',
+      QUORATE_HTTP_PORT: '8080',
+      QUORATE_CONCURRENCY: '20',
+      QUORATE_USAGE_MS: '900000',
       // Pods of backups run what the worker runs.
       QUORATE_IMAGE: container?.image,
       QUORATE_CLUSTER_WIDE: 'all',

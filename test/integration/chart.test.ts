@@ -131,8 +131,10 @@ describe('the chart', () => {
     for (const { securityContext } of workload.spec.template.spec.initContainers ?? []) {
       assert.ok(workload.spec.template.spec.containers.some(({ name }) => name === 'nats'));
       assert.deepEqual(securityContext, {
-        ...{ runAsNonRoot: false, runAsUser: 0 },
-        ...{ allowPrivilegeEscalation: false, readOnlyRootFilesystem: true },
+        runAsNonRoot: false,
+        runAsUser: 0,
+        allowPrivilegeEscalation: false,
+        readOnlyRootFilesystem: true,
         capabilities: { drop: ['ALL'], add: ['CHOWN'] },
       });
     }

@@ -30,11 +30,14 @@ test('a pass of etcd with nothing to do, and a look, ask as little as docs/conce
   const type = resourceTypeOf(engine.resource);
   // Of a paused cluster, everything is read and nothing is done.
   memory.put(type, {
-    ...{ apiVersion: `${type.group}/${type.version}`, kind: type.kind },
-    ...{ metadata: { namespace, name }, spec: { size: 1, paused: true } },
+    apiVersion: `${type.group}/${type.version}`,
+    kind: type.kind,
+    metadata: { namespace, name },
+    spec: { size: 1, paused: true },
   });
   memory.put(resourceTypes.pod, {
-    ...{ apiVersion: 'v1', kind: 'Pod' },
+    apiVersion: 'v1',
+    kind: 'Pod',
     metadata: { namespace, name: `${name}-1`, labels: labelsOf(key) },
     status: { podIP, phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
   });
@@ -53,8 +56,17 @@ test('a pass of etcd with nothing to do, and a look, ask as little as docs/conce
   const before = await callCount();
   const { signal } = new AbortController();
   const decision = await runPass({
-    ...{ engine, kube, key, scope: { annotatedOnly: false }, wokenBy: [], id: 'a pass', traceId: 'a trace' },
-    ...{ worker: 'test', digestKey: 'a key', now: Date.now, signal },
+    engine,
+    kube,
+    key,
+    scope: { annotatedOnly: false },
+    wokenBy: [],
+    id: 'a pass',
+    traceId: 'a trace',
+    worker: 'test',
+    digestKey: 'a key',
+    now: Date.now,
+    signal,
   });
   assert.deepEqual([decision.error, decision.steps], [undefined, []]);
   assert.equal(requests.length, kubeRequests, requests.join(', '));

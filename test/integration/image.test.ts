@@ -107,7 +107,9 @@ test('has the page of the console, and not what builds it', async (t) => {
   t.after(account.remove);
   const service = startService(t, contained(['node', '/app/services/console/main.ts'], account), {
     ...account.environment,
-    ...{ PATH: '/usr/local/bin:/usr/bin', NATS_URL: nats.url, QUORATE_CONSOLE_PORT: '0' },
+    PATH: '/usr/local/bin:/usr/bin',
+    NATS_URL: nats.url,
+    QUORATE_CONSOLE_PORT: '0',
   });
   await until('it is ready', async () => (await service.get('/readyz'))?.status === 200);
   const { port } = await until('it tells its port', () => service.log().find(({ port }) => port));

@@ -69,10 +69,21 @@ function record(
     resourceVersion: metadata.resourceVersion ?? '',
   };
   const decision: Decision = {
-    ...{ format: 1, id: randomUUID(), kube: 'local', key: `etcd/${namespace}/${metadata.name}` },
-    ...{ engine: { name: 'etcd', version: 1 }, worker: 'w', wokenBy: [], traceId: 't' },
-    ...{ time: new Date().toISOString(), nowMs: Date.now(), resource: about, spec: {}, facts: {} },
-    ...{ steps: [], durationMs: { observe: 0, plan: 0, act: 0 } },
+    format: 1,
+    id: randomUUID(),
+    kube: 'local',
+    key: `etcd/${namespace}/${metadata.name}`,
+    engine: { name: 'etcd', version: 1 },
+    worker: 'w',
+    wokenBy: [],
+    traceId: 't',
+    time: new Date().toISOString(),
+    nowMs: Date.now(),
+    resource: about,
+    spec: {},
+    facts: {},
+    steps: [],
+    durationMs: { observe: 0, plan: 0, act: 0 },
   };
   const failed = (code: string, retryable: boolean) => ({
     error: { code, message: `record ${number}`, retryable },
@@ -153,15 +164,20 @@ async function createWorld(t: TestContext): Promise<World> {
 const delays = (random: () => number): object[] =>
   ['get', 'patch'].flatMap((verb) =>
     Array.from({ length: 20 }, () => ({
-      ...{ verb, resource: verb === 'get' ? 'etcdclusters' : 'etcdclusters/status' },
-      ...{ nth: 1 + Math.floor(random() * 60), times: 1, delayMs: Math.floor(random() * 600) },
+      verb,
+      resource: verb === 'get' ? 'etcdclusters' : 'etcdclusters/status',
+      nth: 1 + Math.floor(random() * 60),
+      times: 1,
+      delayMs: Math.floor(random() * 600),
     })),
   );
 
 const create = (kube: WatchableKube, name: string): Promise<KubeObject> =>
   kube.create(type, {
-    ...{ apiVersion: `${type.group}/${type.version}`, kind: type.kind },
-    ...{ metadata: { name, namespace }, spec: { size: 1 } },
+    apiVersion: `${type.group}/${type.version}`,
+    kind: type.kind,
+    metadata: { name, namespace },
+    spec: { size: 1 },
   });
 
 const isReady = (service: ServiceProcess) =>

@@ -21,7 +21,9 @@ const cutOff: Connect = (ip, options) => {
     };
   const { openSlot, moveKeys, giveSlot } = real;
   const moves: Partial<RedisNode> = {
-    ...{ openSlot: counted(openSlot), moveKeys: counted(moveKeys), giveSlot: counted(giveSlot) },
+    openSlot: counted(openSlot),
+    moveKeys: counted(moveKeys),
+    giveSlot: counted(giveSlot),
   };
   return { ...real, ...moves };
 };
@@ -148,7 +150,9 @@ test('a password is made, and another takes its place while clients come and go'
   /** What a new client with this password is told. */
   const greet = async (password: string | undefined) => {
     const client = new Redis({
-      ...{ host: node.running()[0]?.ip ?? '', port: 6379, retryStrategy: () => null },
+      host: node.running()[0]?.ip ?? '',
+      port: 6379,
+      retryStrategy: () => null,
       ...(password !== undefined && { password }),
     });
     client.on('error', () => undefined);

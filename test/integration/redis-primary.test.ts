@@ -26,8 +26,11 @@ const found = () =>
 
 const connect = (ip: string) => {
   const client = new Redis({
-    ...{ host: ip, port: 6379, password: password() ?? '' },
-    ...{ commandTimeout: 1000, retryStrategy: () => 50 },
+    host: ip,
+    port: 6379,
+    password: password() ?? '',
+    commandTimeout: 1000,
+    retryStrategy: () => 50,
   });
   client.on('error', () => undefined);
   return client;

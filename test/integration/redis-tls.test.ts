@@ -46,13 +46,11 @@ async function sentTo(
     name: memberHost(cluster, memberNumber('example', name) ?? 0),
   };
   const client = new Redis({
-    ...{
-      host: ip,
-      port: portFor(isSecure),
-      lazyConnect: true,
-      retryStrategy: () => null,
-      maxRetriesPerRequest: 0,
-    },
+    host: ip,
+    port: portFor(isSecure),
+    lazyConnect: true,
+    retryStrategy: () => null,
+    maxRetriesPerRequest: 0,
     ...(isSecure && { tls: tlsOptions(tls) as object }),
   });
   client.on('error', () => undefined);

@@ -57,8 +57,11 @@ async function createWorld(t: TestContext): Promise<World> {
       // One after the other: many processes that start at once keep a busy machine from all of them.
       for (const name of ['watcher', 'worker', 'observer']) {
         const service = startService(t, [process.execPath, `services/${name}/main.ts`], {
-          ...{ PATH: process.env['PATH'], KUBECONFIG: kubeconfigPath, QUORATE_KUBE: id },
-          ...{ NATS_URL: nats.url, REDIS_URL: redis.url },
+          PATH: process.env['PATH'],
+          KUBECONFIG: kubeconfigPath,
+          QUORATE_KUBE: id,
+          NATS_URL: nats.url,
+          REDIS_URL: redis.url,
           ...environment,
         });
         const isReady = async () => (await service.get('/readyz'))?.status === 200;

@@ -51,8 +51,10 @@ async function createWorld(t: TestContext): Promise<World> {
     bus,
     async start(service, environment) {
       const started = startService(t, [process.execPath, `services/${service}/main.ts`], {
-        ...{ PATH: process.env['PATH'], KUBECONFIG: api.kubeconfigPath },
-        ...{ NATS_URL: nats.url, REDIS_URL: redis.url },
+        PATH: process.env['PATH'],
+        KUBECONFIG: api.kubeconfigPath,
+        NATS_URL: nats.url,
+        REDIS_URL: redis.url,
         ...environment,
       });
       await until(

@@ -106,7 +106,13 @@ async function createWorld(context: TestContext): Promise<World> {
       const ownBus = await connectBus({ url: nats.url, name: 'watcher', log, signal });
       const digestKey = 'the key of this test';
       await runWatcher({
-        ...{ kube: own, bus: ownBus, engines: [engine], digestKey, tracing: noTracing, log, signal },
+        kube: own,
+        bus: ownBus,
+        engines: [engine],
+        digestKey,
+        tracing: noTracing,
+        log,
+        signal,
         ...options,
       });
       await ownBus.close();

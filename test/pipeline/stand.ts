@@ -134,7 +134,9 @@ export async function startStand(options: {
   const kube = connectKube({ id: 'local', kubeconfigPath });
   const kubectl = createKubectl(options.programs.kubectl ?? 'kubectl', kubeconfigPath);
   const tasks = connectTasks({
-    ...{ url: redisUrl, kube: kube.id, log: createLog('bench') },
+    url: redisUrl,
+    kube: kube.id,
+    log: createLog('bench'),
     // A full machine may keep Redis from answering for seconds.
     answerTimeoutMs: 30_000,
   });
@@ -148,7 +150,12 @@ export async function startStand(options: {
   };
   const stopWorkers = () => Promise.all(workers.map((worker) => worker.stop()));
   return {
-    ...{ kube, tasks, natsUrl, redisUrl, kubeconfigPath, membersUrl },
+    kube,
+    tasks,
+    natsUrl,
+    redisUrl,
+    kubeconfigPath,
+    membersUrl,
     async setApiFaults(rules) {
       await kubectl.feed('replace', rules, '--raw', '/sandbox/faults');
     },

@@ -88,13 +88,23 @@ export async function openRedisStand(
   }
 
   return {
-    ...{ kube, node, servers, act, pass, password },
+    kube,
+    node,
+    servers,
+    act,
+    pass,
+    password,
     specify(spec) {
       kube.put(redisType, {
-        ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Redis', spec: redisSpec.parse(spec) },
+        apiVersion: 'quorate.io/v1alpha1',
+        kind: 'Redis',
+        spec: redisSpec.parse(spec),
         metadata: {
-          ...{ annotations: restore ? restoredFrom : {}, ...kube.kept(redisType)[0]?.metadata },
-          ...{ namespace: 'default', name: 'example', uid: 'uid' },
+          annotations: restore ? restoredFrom : {},
+          ...kube.kept(redisType)[0]?.metadata,
+          namespace: 'default',
+          name: 'example',
+          uid: 'uid',
         },
       });
     },
@@ -103,7 +113,10 @@ export async function openRedisStand(
       for (const endMs = Date.now() + limitMs; Date.now() < endMs; await sleep(100)) {
         const plan = await pass().catch(
           (error: Error): Plan => ({
-            ...{ reason: 'Failed', message: error.message, steps: [], status: undefined },
+            reason: 'Failed',
+            message: error.message,
+            steps: [],
+            status: undefined,
           }),
         );
         if (plan.message !== told.at(-1)) told.push(plan.message);

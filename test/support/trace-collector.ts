@@ -82,7 +82,9 @@ export async function startCollector(t: TestContext, host = '127.0.0.1', port = 
             .flatMap(({ spans }) => spans)
             .map(({ name, traceId, spanId, parentSpanId, ...span }) => ({
               service: textsOf(resource.attributes)['service.name'] ?? '',
-              ...{ name, traceId, spanId },
+              name,
+              traceId,
+              spanId,
               ...(parentSpanId && { parentSpanId }),
               startMs: Number(span.startTimeUnixNano) / 1e6,
               endMs: Number(span.endTimeUnixNano) / 1e6,

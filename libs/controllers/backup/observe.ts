@@ -38,7 +38,10 @@ export const observeBackup =
     const needed = isAboutToBegin && spec?.keep !== undefined ? await neededFolders(context) : [];
     const { uid = '', resourceVersion = '' } = resource?.metadata ?? {};
     return {
-      ...{ namespace, name, cluster, pods },
+      namespace,
+      name,
+      cluster,
+      pods,
       resource: resource ? { uid, resourceVersion, notes } : null,
       kinds: databases.map(({ resource: { kind } }) => kind),
       progress: runs?.ip ? roughly(await askPod(runs.ip, progress, signal)) : null,
@@ -103,7 +106,12 @@ export async function clusterFact(
   const program =
     copying?.program === undefined ? copying?.programOf?.(cluster['spec']) : { name: copying.program };
   return {
-    ...{ engine, kind: resource.kind, name, uid: cluster.metadata.uid ?? '', place, hosts: hosts.sort() },
+    engine,
+    kind: resource.kind,
+    name,
+    uid: cluster.metadata.uid ?? '',
+    place,
+    hosts: hosts.sort(),
     ...(tls && { tls }),
     ...(paused && { isPaused: true }),
     ...pullSecretsOf(ready),

@@ -16,15 +16,17 @@ const begun: BackupNotes = {
   attempt: 1,
 };
 const ownPod: BackupPodFact = {
-  ...{
-    name: 'daily-backup-1',
-    uid: 'p',
-    deleting: false,
-    createdAtMs: nowMs,
-    phase: 'Running',
-    ip: '10.0.0.1',
-  },
-  ...{ endedAtMs: null, taken: null, isVerified: false, failed: null, trouble: null },
+  name: 'daily-backup-1',
+  uid: 'p',
+  deleting: false,
+  createdAtMs: nowMs,
+  phase: 'Running',
+  ip: '10.0.0.1',
+  endedAtMs: null,
+  taken: null,
+  isVerified: false,
+  failed: null,
+  trouble: null,
 };
 const taken = { sizeBytes: 2048, version: '1.0.0', from: 'orders-1', deleted: [] };
 
@@ -33,7 +35,11 @@ function planFor(more: Partial<BackupFacts> & { notes?: BackupNotes }, given = s
   return plan(
     given,
     {
-      ...{ namespace: 'ns', name: 'daily', kinds: ['Shop'], progress: null, image: 'quorate' },
+      namespace: 'ns',
+      name: 'daily',
+      kinds: ['Shop'],
+      progress: null,
+      image: 'quorate',
       resource: { uid: 'b', resourceVersion: '1', notes },
       cluster: { ok: true, value: cluster },
       pods: { ok: true, value: [] },

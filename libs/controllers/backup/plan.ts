@@ -120,11 +120,16 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
     ...asking.job,
   };
   const pod = jobPod({
-    ...{ image, job, place: { to, encryption }, command: 'take', clusterName: cluster.uid && clusterName },
+    image,
+    job,
+    place: { to, encryption },
+    command: 'take',
+    clusterName: cluster.uid && clusterName,
     program: cluster.program,
     imagePullSecrets: cluster.imagePullSecrets,
     metadata: {
-      ...{ name: podName(asking, name, attempt), namespace },
+      name: podName(asking, name, attempt),
+      namespace,
       labels: labelsOf({ engine: asking.engine, namespace, name }),
       ownerReferences: [ownerOf(asking, name, resource.uid)],
     },
@@ -176,7 +181,9 @@ function running(notes: BackupNotes, { name, trouble }: BackupPodFact, { progres
     ...plan,
     about: [name],
     status: {
-      ...{ conditions: [], ...plan.status, location: notes.folder },
+      conditions: [],
+      ...plan.status,
+      location: notes.folder,
       ...(progress && size !== null && { size, sizeBytes: progress.doneBytes }),
     },
   };
@@ -268,10 +275,13 @@ function outcome({ ended: end, folder }: BackupNotes): Omit<Plan, 'steps'> {
     reason,
     message,
     status: {
-      ...{ state: reason satisfies BackupState, location: folder },
+      state: reason satisfies BackupState,
+      location: folder,
       ...(complete && {
-        ...{ size: sizeText(complete.sizeBytes), sizeBytes: complete.sizeBytes },
-        ...{ clusterVersion: complete.version, completedAt: at },
+        size: sizeText(complete.sizeBytes),
+        sizeBytes: complete.sizeBytes,
+        clusterVersion: complete.version,
+        completedAt: at,
       }),
       conditions: [
         condition('Complete', complete !== undefined, reason, message),
@@ -282,8 +292,10 @@ function outcome({ ended: end, folder }: BackupNotes): Omit<Plan, 'steps'> {
 }
 
 const condition = (type: string, holds: boolean, reason: string, message: string): Condition => ({
-  ...{ type, status: holds ? 'True' : 'False' },
-  ...{ reason, message },
+  type,
+  status: holds ? 'True' : 'False',
+  reason,
+  message,
 });
 
 const waiting = (
@@ -292,7 +304,9 @@ const waiting = (
   requeueAfterMs?: number,
   state: BackupState = 'Waiting',
 ): Plan => ({
-  ...{ reason, message, steps: [] },
+  reason,
+  message,
+  steps: [],
   ...(requeueAfterMs !== undefined && { requeueAfterMs }),
   status: { state, conditions: [condition('Complete', false, reason, message)] },
 });

@@ -25,7 +25,12 @@ const schema = z.object({
 const resource = ownKind({ kind: 'Toy', plural: 'toys', description: '', spec: schema });
 const type = resourceTypeOf(resource);
 const engine = withPresets({
-  ...{ name: 'toy', version: 1, resource, owned: [], steps: {}, observe: async () => ({}) },
+  name: 'toy',
+  version: 1,
+  resource,
+  owned: [],
+  steps: {},
+  observe: async () => ({}),
   plan: () => ({ reason: 'Healthy', message: '', steps: [], status: undefined }),
 } satisfies Engine);
 
@@ -52,8 +57,17 @@ function clusterWith(spec: object, metadata: Partial<ObjectMeta> = {}) {
     spec: () => kube.kept(type)[0]?.['spec'] as z.infer<typeof schema>,
     async pass() {
       const decision = await runPass({
-        ...{ engine, kube, key, scope: everything, wokenBy: [], id: '', traceId: '', worker: '' },
-        ...{ digestKey: 'a key', now: () => 0, signal: new AbortController().signal },
+        engine,
+        kube,
+        key,
+        scope: everything,
+        wokenBy: [],
+        id: '',
+        traceId: '',
+        worker: '',
+        digestKey: 'a key',
+        now: () => 0,
+        signal: new AbortController().signal,
       });
       assert.equal(decision.error, undefined);
       assert.deepEqual(replay(engine, decision), { outcome: 'equal' });

@@ -27,7 +27,9 @@ export function withPresets(database: Engine): Engine {
 
 /** That of the presets themselves. */
 export const presetEngine = (databases: readonly Engine[]): Engine<PresetSpec, PresetFacts> => ({
-  ...{ ...planner, owned: [], steps: {} },
+  ...planner,
+  owned: [],
+  steps: {},
   async observe({ resource }) {
     const definitions = databases.map((database) => database.resource);
     const read = resource && readPreset(resource, definitions);

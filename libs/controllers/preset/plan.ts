@@ -116,7 +116,10 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
 }
 
 const refused = (evidence: string, action: string): Plan => ({
-  ...{ reason: presetReasons.refused, message: evidence, steps: [], status: undefined },
+  reason: presetReasons.refused,
+  message: evidence,
+  steps: [],
+  status: undefined,
   requeueAfterMs: readAgainMs,
   blocked: {
     rule: 'nothing is changed for a spec that lacks its preset, or does not keep to it',
@@ -131,7 +134,9 @@ export interface PresetFacts {
 
 /** A preset has passes of its own, which only tell whether it fits its kind. */
 export const planner = {
-  ...{ name: 'preset', version: 1, resource: presetResource },
+  name: 'preset',
+  version: 1,
+  resource: presetResource,
   plan(spec: PresetSpec | undefined, { problem }: PresetFacts): Plan {
     if (!spec)
       return { reason: 'Deleted', message: 'its clusters stay as they are', steps: [], status: undefined };
@@ -139,7 +144,9 @@ export const planner = {
     const message = `it ${problem ?? `fits the kind ${spec.kind}`}`;
     const rule = 'no cluster takes a preset that does not fit its kind';
     return {
-      ...{ reason, message, steps: [] },
+      reason,
+      message,
+      steps: [],
       status: {
         phase: reason,
         conditions: [{ type: 'Available', status: problem === null ? 'True' : 'False', reason, message }],

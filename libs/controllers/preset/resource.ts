@@ -34,7 +34,11 @@ export const presetSpec = z.object({
 export type PresetSpec = z.infer<typeof presetSpec>;
 
 export const presetResource = {
-  ...{ group: 'quorate.io', version: 'v1alpha1', kind: 'Preset', plural: 'presets', singular: 'preset' },
+  group: 'quorate.io',
+  version: 'v1alpha1',
+  kind: 'Preset',
+  plural: 'presets',
+  singular: 'preset',
   shortNames: [],
   description: 'Values and limits for the clusters of its namespace that name it in spec.preset.',
   spec: presetSpec,
@@ -45,7 +49,9 @@ export const presetResource = {
     { name: 'For', type: 'string', jsonPath: '.spec.kind', description: 'The kind that it is for.' },
     { name: 'Phase', type: 'string', jsonPath: '.status.phase', description: 'Whether it fits that kind.' },
     {
-      ...{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+      name: 'Age',
+      type: 'date',
+      jsonPath: '.metadata.creationTimestamp',
       description: 'Since when it exists.',
     },
   ],

@@ -93,7 +93,8 @@ function reading(
     const isOver = ['Succeeded', 'Failed'].includes(reader.phase);
     const message = reader.failed?.message ?? reader.trouble ?? 'what was restored is read';
     return {
-      ...{ ...waiting('Reading', message, 'Running'), about: [reader.name] },
+      ...waiting('Reading', message, 'Running'),
+      about: [reader.name],
       steps: isOver ? tryAgain(reader, 'it reads again', nowMs) : [],
     };
   }
@@ -102,12 +103,17 @@ function reading(
   const { engine, hosts, tls, program, imagePullSecrets, name: clusterName } = members;
   const subject = readerName(resource);
   const object = jobPod({
-    ...{ image, command: 'read', clusterName, program, imagePullSecrets },
+    image,
+    command: 'read',
+    clusterName,
+    program,
+    imagePullSecrets,
     job: { engine, hosts, ...(tls && { tls }) },
     // It needs none. A claim may be with the member, on another node.
     place: { to: {} },
     metadata: {
-      ...{ name: subject, namespace },
+      name: subject,
+      namespace,
       labels: labelsOf({ engine: engineName, namespace, name: resource.name }),
       ownerReferences: [ownerOf(resource)],
     },

@@ -28,7 +28,9 @@ function kubeWithRestores() {
   const kube = createMemoryKube();
   const put = (of: string, spec: object, createdAt = '2026-12-17T03:00:00Z') =>
     kube.put(restoreType, {
-      ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Restore', spec },
+      apiVersion: 'quorate.io/v1alpha1',
+      kind: 'Restore',
+      spec,
       metadata: { namespace, name: of, uid: of, creationTimestamp: createdAt },
     });
   /** One pass of this restore. Answers its reason; `steps` is how many are done before the worker ends. */
@@ -132,7 +134,8 @@ test('of a cluster, the last backup is taken that lies where its log does', asyn
     const ended = { at: `2026-12-17T01:${minute}:00Z`, complete };
     const notes = { to: place ?? to, folder: `in/${of}`, isEncrypted: false, attempt: 1, ended };
     kube.put(backupType, {
-      ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Backup' },
+      apiVersion: 'quorate.io/v1alpha1',
+      kind: 'Backup',
       metadata: { namespace, name: of, annotations: { [notesAnnotation]: JSON.stringify(notes) } },
       spec: { cluster: { kind: resource.kind, name }, ...(place && { to: place }) },
     });
@@ -147,7 +150,10 @@ test('what an earlier restore of the same name has done counts for no other back
   const { kube, put, pass, annotations } = kubeWithRestores();
   const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/it' };
   const origin = {
-    ...{ to: from.to, folder: 'of/it', isEncrypted: false, image: 'q' },
+    to: from.to,
+    folder: 'of/it',
+    isEncrypted: false,
+    image: 'q',
     restore: 'gone',
     restoreName: 'back',
   };
@@ -173,7 +179,8 @@ test('a restore knows the cluster that it has made, also when the backup is dele
     ended,
   };
   const backup = kube.put(backupType, {
-    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Backup' },
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Backup',
     metadata: { namespace, name: 'kept', annotations: { [notesAnnotation]: JSON.stringify(notes) } },
     spec: { cluster: { kind: resource.kind, name: 'before' } },
   });

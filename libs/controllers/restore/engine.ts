@@ -193,8 +193,12 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     const serves = isAvailable(cluster);
     const formed = notes.state === 'recorded' && isOpen(notes.notes);
     return {
-      ...{ uid, resourceVersion, isDeleting: deletionTimestamp !== undefined, serves },
-      ...{ isOurs: isOurs(begun), isReplaced: isOurs(next) },
+      uid,
+      resourceVersion,
+      isDeleting: deletionTimestamp !== undefined,
+      serves,
+      isOurs: isOurs(begun),
+      isReplaced: isOurs(next),
       ...(replace && begun && begun.restore !== asked.restore && { wasBefore: true as const }),
       ...(warning && { warning }),
       ...(later && { laterBackup: later.folder }),

@@ -8,23 +8,36 @@ import { plan, type RestoreFacts, type Target } from './plan.ts';
 
 const nowMs = Date.parse('2026-12-17T03:00:00Z');
 const origin = {
-  ...{ restore: 'back', to: { claim: { name: 'backups' } }, folder: 'shop/1', isEncrypted: false },
-  ...{ askedAtMs: nowMs, image: 'quorate:1' },
+  restore: 'back',
+  to: { claim: { name: 'backups' } },
+  folder: 'shop/1',
+  isEncrypted: false,
+  askedAtMs: nowMs,
+  image: 'quorate:1',
 };
 const cluster: Target = {
-  ...{ uid: 'c', resourceVersion: '7', createdAtMs: nowMs },
-  ...{ isOurs: false, isDeleting: false, isReplaced: false, formed: true, mayEnd: true, serves: true },
+  uid: 'c',
+  resourceVersion: '7',
+  createdAtMs: nowMs,
+  isOurs: false,
+  isDeleting: false,
+  isReplaced: false,
+  formed: true,
+  mayEnd: true,
+  serves: true,
 };
 const reader: BackupPodFact = {
-  ...{
-    name: `orders-verify-${digest(['restore', 'shop/1']).slice(0, 8)}`,
-    uid: 'p',
-    deleting: false,
-    createdAtMs: 0,
-    phase: 'Running',
-    ip: '10.0.0.1',
-  },
-  ...{ endedAtMs: null, taken: null, isVerified: false, failed: null, trouble: null },
+  name: `orders-verify-${digest(['restore', 'shop/1']).slice(0, 8)}`,
+  uid: 'p',
+  deleting: false,
+  createdAtMs: 0,
+  phase: 'Running',
+  ip: '10.0.0.1',
+  endedAtMs: null,
+  taken: null,
+  isVerified: false,
+  failed: null,
+  trouble: null,
 };
 
 const verified = { phase: 'Succeeded', isVerified: true, endedAtMs: nowMs };
@@ -58,14 +71,13 @@ function planFor(
     source: {
       ok: true,
       value: {
-        ...{
-          origin: { ...origin, ...(at && { at }) },
-          apiVersion: 'v1',
-          kind: 'Shop',
-          clusterSpec: { size: 3 },
-          smallest: {},
-        },
-        ...{ of: { name: 'orders', uid: 'c' }, ...(member && { member }) },
+        origin: { ...origin, ...(at && { at }) },
+        apiVersion: 'v1',
+        kind: 'Shop',
+        clusterSpec: { size: 3 },
+        smallest: {},
+        of: { name: 'orders', uid: 'c' },
+        ...(member && { member }),
       },
     },
     target: { ok: true, value: target && { ...cluster, ...target } },
@@ -146,7 +158,11 @@ test('what one member had replaces nothing once the cluster serves again, and ne
 test('a drill reads what it has restored, tells the cluster whether that is all, and takes it away', () => {
   const hourMs = 3_600_000;
   const members = {
-    ...{ engine: 'shop', kind: 'Shop', name: 'orders-drill', uid: 'd', place: null },
+    engine: 'shop',
+    kind: 'Shop',
+    name: 'orders-drill',
+    uid: 'd',
+    place: null,
     hosts: ['orders-drill-0.orders-drill.ns.svc'],
   };
   /** `formed` is `null` before there is a cluster. */
@@ -154,15 +170,23 @@ test('a drill reads what it has restored, tells the cluster whether that is all,
     const facts: RestoreFacts = {
       namespace: 'ns',
       resource: {
-        ...{ name: 'd', uid: 'r', resourceVersion: '1', generation: 1 },
+        name: 'd',
+        uid: 'r',
+        resourceVersion: '1',
+        generation: 1,
         createdAtMs: nowMs,
         isDone: false,
       },
       source: {
         ok: true,
         value: {
-          ...{ origin, apiVersion: 'v1', kind: 'Shop', clusterSpec: {}, smallest: {} },
-          ...{ of: { name: 'orders', uid: 'c' }, counts: { keys: 5 } },
+          origin,
+          apiVersion: 'v1',
+          kind: 'Shop',
+          clusterSpec: {},
+          smallest: {},
+          of: { name: 'orders', uid: 'c' },
+          counts: { keys: 5 },
         },
       },
       target: { ok: true, value: formed === null ? null : { ...cluster, isOurs: true, formed, members } },

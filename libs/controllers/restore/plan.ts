@@ -196,9 +196,12 @@ function created(
   const why = `${kind} ${name}: begins with the backup in ${origin.folder}${until}`;
   const args: CreateCluster = {
     object: {
-      ...{ apiVersion, kind },
+      apiVersion,
+      kind,
       metadata: {
-        ...{ name, namespace, annotations: { [originAnnotation]: formatOrigin(origin) } },
+        name,
+        namespace,
+        annotations: { [originAnnotation]: formatOrigin(origin) },
         // That of a drill goes with it.
         ...(spec.drill && { ownerReferences: [ownerOf(resource)] }),
       },

@@ -17,17 +17,24 @@ const status = (
 });
 
 export const waiting = (reason: string, message: string, state: RestoreState = 'Waiting'): Plan => ({
-  ...{ reason, message, steps: [], requeueAfterMs: lookAgainMs },
+  reason,
+  message,
+  steps: [],
+  requeueAfterMs: lookAgainMs,
   status: status(state, false, reason, message),
 });
 
 export const served = (message: string): Plan => ({
-  ...{ reason: 'Complete', message, steps: [] },
+  reason: 'Complete',
+  message,
+  steps: [],
   status: status('Complete', true, 'Complete', message),
 });
 
 export const failed = ({ reason, message }: NonNullable<RestoreNotes['failed']>): Plan => ({
-  ...{ reason, message, steps: [] },
+  reason,
+  message,
+  steps: [],
   status: status('Failed', false, reason, message),
 });
 

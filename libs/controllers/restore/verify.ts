@@ -95,9 +95,13 @@ function verify(
     ...(roomBytes !== undefined && { roomBytes }),
   };
   const object = jobPod({
-    ...{ image: origin.image, job, place: origin, ...wanted },
+    image: origin.image,
+    job,
+    place: origin,
+    ...wanted,
     metadata: {
-      ...{ name: subject, namespace },
+      name: subject,
+      namespace,
       labels: labelsOf({ engine: asking.engine, namespace, name: resource.name }),
       ownerReferences: [ownerOf(resource, asking.resource)],
     },

@@ -92,7 +92,9 @@ export function clusterFact(cluster: KubeObject, to: string, upgradeUid?: string
   const { version: stated, image } = specOf(cluster);
   const toldBy = cluster.metadata.annotations?.[upgradeAnnotation];
   return {
-    ...{ name: nameOf(cluster), version, ...healthOf(cluster, cluster['status'] ?? {}) },
+    name: nameOf(cluster),
+    version,
+    ...healthOf(cluster, cluster['status'] ?? {}),
     ...(stated === undefined && image !== undefined && { image: partsOf(image).name }),
     ...(compare(version, to) > 0 && { isAhead: true }),
     ...(toldBy !== undefined && toldBy === upgradeUid && { isTold: true }),

@@ -32,10 +32,16 @@ function upgradeOf(asked: object = {}) {
   /** Who does not serve, whatever its status says. */
   const down = new Set<string>();
   const database: Engine<z.infer<typeof spec>, { isDown: boolean; isHalfway?: true }> = {
-    ...{ name: 'toy', version: 1, resource, owned: [], steps: {} },
+    name: 'toy',
+    version: 1,
+    resource,
+    owned: [],
+    steps: {},
     observe: async ({ key }) => ({ isDown: down.has(key.name) }),
     plan: (given, { isDown, isHalfway }) => ({
-      ...{ reason: 'Any', message: '', steps: [] },
+      reason: 'Any',
+      message: '',
+      steps: [],
       status: { currentVersion: given?.version, conditions: isDown ? [] : [holding('Available')] },
       ...(given?.version === '9' && { blocked: { rule: '', evidence: 'too far', action: '' } }),
       ...(given?.version === '8' &&
@@ -81,19 +87,29 @@ function upgradeOf(asked: object = {}) {
   apply();
   const pass = (through = kube) =>
     runPass({
-      ...{
-        engine,
-        kube: through,
-        key: { engine: 'upgrade', namespace: 'team', name: 'up' },
-        scope: everything,
-      },
-      ...{ wokenBy: [], id: '', traceId: '', worker: '', digestKey: 'a key', now: () => nowMs },
+      engine,
+      kube: through,
+      key: { engine: 'upgrade', namespace: 'team', name: 'up' },
+      scope: everything,
+      wokenBy: [],
+      id: '',
+      traceId: '',
+      worker: '',
+      digestKey: 'a key',
+      now: () => nowMs,
       signal: new AbortController().signal,
     });
   const upgraded = () =>
     kube.kept(type).flatMap((cluster) => (versionOf(cluster) === '2' ? cluster.metadata.name : []));
   return {
-    ...{ kube, down, named, says, add, apply, pass, upgraded },
+    kube,
+    down,
+    named,
+    says,
+    add,
+    apply,
+    pass,
+    upgraded,
     edit: (patch: object) => kube.patch(upgradeType, 'team', 'up', { spec: patch }),
     /** Lets time pass, then passes until nothing is left to do. Returns how it stands, and how many have version 2. */
     async after(minutes = 0): Promise<string> {

@@ -33,7 +33,8 @@ export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec,
   }
 
   return {
-    ...{ ...planner, owned: [] },
+    ...planner,
+    owned: [],
     observe: (context) => observeUpgrade(databases, context),
     steps: { recordNotes: recordNotes(upgradeResource), setVersion },
   };

@@ -78,9 +78,11 @@ function plan(spec: UpgradeSpec | undefined, facts: UpgradeFacts, nowMs: number)
   return {
     // No event tells an upgrade of its clusters.
     ...(!isOver && { requeueAfterMs: Math.min(Math.max(wellForMs / 10, 1000), 30_000) }),
-    ...{ ...decided, steps },
+    ...decided,
+    steps,
     status: {
-      ...{ state, ...(notes && progressOf(world, notes)) },
+      state,
+      ...(notes && progressOf(world, notes)),
       conditions: [{ type: 'Complete', status: state === 'Complete' ? 'True' : 'False', reason, message }],
     },
   };
@@ -235,17 +237,25 @@ const some = (texts: string[]): string =>
   [...texts.slice(0, 3), ...(texts.length > 3 ? [`and ${texts.length - 3} more`] : [])].join('; ');
 
 const waitingFor = (clusters: ClusterFact[]): Decided => ({
-  ...{ state: 'Running', reason: 'Waiting' },
+  state: 'Running',
+  reason: 'Waiting',
   message: `waiting for ${some(clusters.map(({ name, unwell }) => `${name}: ${unwell}`))}`,
 });
 
 const ask = (clusters: ClusterFact[]): Decided => ({
-  ...{ state: 'Running', reason: asking, message: 'the members are asked', requeueAfterMs: 1000 },
+  state: 'Running',
+  reason: asking,
+  message: 'the members are asked',
+  requeueAfterMs: 1000,
   about: clusters.map(({ name }) => name),
 });
 
 const refused = (reason: string, blocked: Blocked): Decided => ({
-  ...{ state: 'Waiting', reason, message: blocked.evidence, blocked, requeueAfterMs: 60_000 },
+  state: 'Waiting',
+  reason,
+  message: blocked.evidence,
+  blocked,
+  requeueAfterMs: 60_000,
 });
 
 function note({ resource }: World, notes: Notes, reason: string, message: string): Decided {

@@ -50,7 +50,11 @@ const states = ['Waiting', 'Running', 'Paused', 'Stopped', 'Complete'] as const;
 export type UpgradeState = (typeof states)[number];
 
 export const upgradeResource = {
-  ...{ group: 'quorate.io', version: 'v1alpha1', kind: 'Upgrade', plural: 'upgrades', singular: 'upgrade' },
+  group: 'quorate.io',
+  version: 'v1alpha1',
+  kind: 'Upgrade',
+  plural: 'upgrades',
+  singular: 'upgrade',
   shortNames: [],
   description: 'Brings clusters of one kind to another version, in waves. The first failure stops it.',
   spec: upgradeSpec,
@@ -71,7 +75,9 @@ export const upgradeResource = {
       description: 'Well with the new version.',
     },
     {
-      ...{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+      name: 'Age',
+      type: 'date',
+      jsonPath: '.metadata.creationTimestamp',
       description: 'Since when it exists.',
     },
   ],

@@ -20,7 +20,8 @@ const stories: Stories<AppSpec> = {
     .record({ members: fc.integer({ min: 0, max: 5 }), withStorage: fc.boolean(), isAsked: fc.boolean() })
     .map(({ members, withStorage, isAsked }) =>
       appSpec.parse({
-        ...{ members, image: 'nginx:1' },
+        members,
+        image: 'nginx:1',
         ...(withStorage && { storage: { size: '1Gi' } }),
         ...(isAsked && { role: ['role'], leave: ['leave'] }),
       }),
@@ -70,7 +71,9 @@ const stories: Stories<AppSpec> = {
     for (const name of ['deletePod', 'setImage', 'resizePod'])
       if (steps[name]) steps[name] = guarded(steps[name]);
     return {
-      ...{ engine: { ...engine, steps } as Engine, node, spec },
+      engine: { ...engine, steps } as Engine,
+      node,
+      spec,
       violations: () => violations,
       // One that may not begin has no members either, and so looks like one that is to have none.
       isAtGoal: (wanted, { reason }) =>

@@ -12,9 +12,13 @@ export const appRules: Rules<AppSpec, AppSaid> = {
   isGapless: true,
   role: ({ role }) => (role?.ok && role.value.exitCode === 0 && role.value.words) || undefined,
   template: ({ members, image, command, ports, storage, ready, backup, pod = {}, paused }): Template => ({
-    ...{ members, version: image },
+    members,
+    version: image,
     imageOf: () => image,
-    ...{ paused, ports, pod, backup },
+    paused,
+    ports,
+    pod,
+    backup,
     // What it speaks is for the application to know.
     scheme: 'tcp',
     ...(storage && claimFor(storage)),

@@ -36,7 +36,8 @@ const periodic: Settings = { commitlog_sync_period: '10s' };
 export const configText = (settings: Settings = {}): string =>
   Object.entries({
     ...((settings['commitlog_sync'] ?? 'periodic') === 'periodic' && periodic),
-    ...{ ...always, ...settings },
+    ...always,
+    ...settings,
   })
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, value]) => `${name}: ${JSON.stringify(value)}\n`)

@@ -47,7 +47,8 @@ test('whatever happens, no confirmed write is lost, and the ring has the members
         const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);
         return {
           engine: cassandra.connectedTo(likeness.connect) as Engine,
-          ...{ node, spec },
+          node,
+          spec,
           violations: () => likeness.violations,
           // The last round of either way waits until applications have read of it.
           isAtGoal: (wanted, { reason }) =>

@@ -40,7 +40,13 @@ const mostSeeds = 3;
 function template(spec: CassandraSpec): Template {
   const { version, image, members, storage, config, backup, password, users, pod = {}, paused } = spec;
   return {
-    ...{ members, version, paused, pod, ports, users, backup },
+    members,
+    version,
+    paused,
+    pod,
+    ports,
+    users,
+    backup,
     groups: groupsOf(spec),
     password: { ...password, members: true },
     user: app,
@@ -96,7 +102,9 @@ function process({
     // However long it takes to get its share of the data.
     startupProbe: {
       tcpSocket: client,
-      ...{ periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
+      periodSeconds: 1,
+      timeoutSeconds: 3,
+      failureThreshold: 1_000_000,
     },
     livenessProbe: { tcpSocket: client, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
     // It writes what it has in memory before it ends.

@@ -50,7 +50,8 @@ export function withTls(world: World<CassandraSpec, CassandraSaid>): World<Cassa
   const tls = tlsIn(mode, { files, trusts: '' });
   const stores = {
     ssl_context_factory: { class_name: 'org.apache.cassandra.security.PEMBasedSslContextFactory' },
-    ...{ keystore: tlsPair, truststore: `${tlsFolder}/${files.authority}` },
+    keystore: tlsPair,
+    truststore: `${tlsFolder}/${files.authority}`,
   };
   const text = [
     config.text,

@@ -38,7 +38,9 @@ const issued = await authority.issue({
   names: ['localhost'],
 });
 const givenSecrets = ['peer', 'server', 'etcd-client'].map((name) => ({
-  ...{ apiVersion: 'v1', kind: 'Secret', metadata: { namespace: 'default', name: `given-${name}` } },
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { namespace: 'default', name: `given-${name}` },
   data: dataOf({
     [`${name}.crt`]: issued.certificate,
     [`${name}.key`]: issued.key,
@@ -224,7 +226,10 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
       return planned;
     };
     return {
-      ...{ node, truth, spec, earlierNotes },
+      node,
+      truth,
+      spec,
+      earlierNotes,
       engine: { ...engine, observe, plan, steps: Object.fromEntries(steps) },
       violations: () => [...broken, ...likeness.violations()],
       isAtGoal: (wanted, planned) => isAtGoal(truth, wanted, planned),

@@ -16,7 +16,8 @@ const older = (...numbers: number[]): Sketch[] => numbers.map((number) => madeFo
 
 const planWith = (members: Sketch[], pod: object, claims = true, size = members.length) =>
   planFor({
-    ...{ members, size },
+    members,
+    size,
     ...(claims && { claims }),
     spec: { pod: { ...(claims && { persistentVolumeClaimSpec: {} }), ...pod } },
   });

@@ -144,7 +144,8 @@ export const etcdStatus = observedStatus(conditionTypes).extend({
     .optional()
     .describe('Whether Quorate leaves the cluster alone because spec.paused asks it to.'),
   size: z.number().int().optional().describe('The number of voting members that etcd itself lists.'),
-  ...{ serviceName, binding },
+  serviceName,
+  binding,
   clientPort: z.number().int().optional().describe('The port for clients.'),
   members: z
     .object({

@@ -17,7 +17,8 @@ export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   mostMembers,
   // Users of the coreos etcd-operator select by these.
   labels: (cluster, member) => ({
-    ...{ app: 'etcd', etcd_cluster: cluster.name },
+    app: 'etcd',
+    etcd_cluster: cluster.name,
     ...(member !== undefined && { etcd_node: member }),
   }),
   formerLabels: ({ name }) => ({ app: 'etcd', etcd_cluster: name }),

@@ -27,9 +27,17 @@ test('a value that others things are named after changes nothing that is done or
   });
   const pass = () =>
     runPass({
-      ...{ engine: engine, kube, scope: everything, now: Date.now },
-      ...{ key: { engine: 'etcd', namespace: 'default', name: 'production-db' }, digestKey: 'a key' },
-      ...{ id: 'pass', traceId: 't', worker: 'w', wokenBy: [], signal: new AbortController().signal },
+      engine: engine,
+      kube,
+      scope: everything,
+      now: Date.now,
+      key: { engine: 'etcd', namespace: 'default', name: 'production-db' },
+      digestKey: 'a key',
+      id: 'pass',
+      traceId: 't',
+      worker: 'w',
+      wokenBy: [],
+      signal: new AbortController().signal,
     });
   const first = await pass();
   const pod = await kube.get(resourceTypes.pod, 'default', 'production-db-1');

@@ -97,7 +97,8 @@ test('labels that were taken off are put back on whatever had them, and no membe
     ...well(3),
   ];
   const changed = planFor({
-    ...{ members, claims: true },
+    members,
+    claims: true,
     facts: ({ services }) => ({
       services: {
         ok: true,

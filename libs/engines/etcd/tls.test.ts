@@ -16,11 +16,13 @@ const names = ['example', '*.example', 'example-client'].flatMap((name) =>
 const ending = (days: number): CertificateFact => ({
   own: { fromMs: (days - 90) * dayMs, untilMs: days * dayMs },
   authority: { fromMs: 0, untilMs: 3650 * dayMs },
-  ...{ trusts: 'a', names: [...names, 'localhost', '127.0.0.1'] },
+  trusts: 'a',
+  names: [...names, 'localhost', '127.0.0.1'],
 });
 
 const found = (certificate: CertificateFact | null, hasAuthority = true): CertificatesFact => ({
-  ...{ found: { [files.secret]: certificate }, hasAuthority },
+  found: { [files.secret]: certificate },
+  hasAuthority,
 });
 
 /** A member that speaks TLS, alone or beside the old way. */
@@ -73,7 +75,8 @@ test('before members are listed with TLS, all can speak it, and that is recorded
 });
 
 const lost: WorldSketch = {
-  ...{ members: [{ number: 1, pod: 'none' }], claims: true },
+  members: [{ number: 1, pod: 'none' }],
+  claims: true,
   notes: { tls: files, onlyTls: true },
 };
 

@@ -31,7 +31,10 @@ export function tlsAsked({ tls, TLS }: Pick<EtcdSpec, 'tls' | 'TLS'>, cluster: s
   if (tls) return { members: files, clients: { files, own: files, isChecked: false } };
   const { member: { peerSecret, serverSecret } = {}, operatorSecret } = TLS?.static ?? {};
   const named = (secret: string, name: string): CertificateFiles => ({
-    ...{ secret, certificate: `${name}.crt`, key: `${name}.key`, authority: `${name}-ca.crt` },
+    secret,
+    certificate: `${name}.crt`,
+    key: `${name}.key`,
+    authority: `${name}-ca.crt`,
   });
   return {
     members: peerSecret === undefined ? undefined : named(peerSecret, 'peer'),
@@ -91,7 +94,8 @@ function tlsOf(world: World): MemberTls | undefined {
     !notes?.formed ||
     (goal !== undefined && notes.tls !== undefined && pods.every(hasFiles(goal)) && isMoved);
   const members = files && {
-    ...{ files, isOnly },
+    files,
+    isOnly,
     trusts: trustsOf(files, ({ members: before }) =>
       isSame(before?.files, files) ? before?.trusts : undefined,
     ),

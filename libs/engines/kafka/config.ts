@@ -27,7 +27,8 @@ export function checkTlsSettings(
   if (!tls) return;
   for (const name of Object.keys(config).filter((each) => ownOfTls.test(each)))
     context.addIssue({
-      ...{ code: 'custom', path: ['config', name] },
+      code: 'custom',
+      path: ['config', name],
       message: 'with spec.tls, Quorate sets this itself: remove it',
     });
 }
@@ -39,11 +40,13 @@ export function copiesFor(members: number): Settings {
   const copies = Math.min(3, members);
   const inSync = Math.max(1, copies - 1);
   return {
-    ...{ 'default.replication.factor': copies, [least]: inSync },
-    ...{ 'offsets.topic.replication.factor': copies },
-    ...{ 'transaction.state.log.replication.factor': copies, 'transaction.state.log.min.isr': inSync },
-    ...{ 'share.coordinator.state.topic.replication.factor': copies },
-    ...{ 'share.coordinator.state.topic.min.isr': inSync },
+    'default.replication.factor': copies,
+    [least]: inSync,
+    'offsets.topic.replication.factor': copies,
+    'transaction.state.log.replication.factor': copies,
+    'transaction.state.log.min.isr': inSync,
+    'share.coordinator.state.topic.replication.factor': copies,
+    'share.coordinator.state.topic.min.isr': inSync,
   };
 }
 

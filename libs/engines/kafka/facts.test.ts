@@ -6,7 +6,12 @@ import { nextMoves } from './reassignment.ts';
 import { votersFor } from './situations/scaling.ts';
 
 const partition = (topic: string, copies: number[], inSync: number[], leader = inSync[0]): Partition => ({
-  ...{ topic, index: 0, leader, copies, wanted: copies, inSync },
+  topic,
+  index: 0,
+  leader,
+  copies,
+  wanted: copies,
+  inSync,
 });
 
 test('a partition whose copies are lost holds up no other one', () => {

@@ -155,7 +155,9 @@ export function partitionsFact(
   const leaderless = partitions.filter((each) => !isLed(each)).map(nameOf);
   const [firstLeaderless] = leaderless.sort();
   return {
-    ...{ copies, needed, moving: led.filter(isOnItsWay).length },
+    copies,
+    needed,
+    moving: led.filter(isOnItsWay).length,
     ...(Object.keys(sole).length > 0 && { sole }),
     ...(Object.keys(behind).length > 0 && { behind }),
     mostCopies: Math.max(0, ...led.map(({ wanted }) => wanted.length)),

@@ -70,7 +70,9 @@ test('whatever happens, no confirmed message is lost, no partition stops for a r
             : { ...spec, tls: undefined, users: undefined, externalAccess: undefined },
         usersChanged: (spec, pick) => ({ ...usersChanged(spec, pick), tls: {} }),
         accessChanged: (spec, pick) => ({
-          ...{ ...spec, tls: {}, users: spec.users ?? [] },
+          ...spec,
+          tls: {},
+          users: spec.users ?? [],
           externalAccess: accesses[pick % accesses.length],
         }),
         topicsChanged: (spec, pick) => ({
@@ -109,7 +111,8 @@ test('whatever happens, no confirmed message is lost, no partition stops for a r
             ...engine,
             steps: { ...engine.steps, setImage: judged(setImage), deletePod: judged(deletePod) },
           },
-          ...{ node, spec },
+          node,
+          spec,
           violations: () => likeness.violations,
           isAtGoal: (wanted, { reason }) =>
             isRunning(wanted) &&

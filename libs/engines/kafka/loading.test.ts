@@ -11,8 +11,12 @@ import { kafkaResource, kafkaSpec } from './resource.ts';
 import { kafkaLikeness } from './simulator/simulator.ts';
 
 const origin = formatOrigin({
-  ...{ to: { s3: { bucket: 'backups' } }, folder: 'monday', isEncrypted: false },
-  ...{ restore: 'uid', askedAtMs: 0, image: 'quorate' },
+  to: { s3: { bucket: 'backups' } },
+  folder: 'monday',
+  isEncrypted: false,
+  restore: 'uid',
+  askedAtMs: 0,
+  image: 'quorate',
 });
 
 test('no client is led to a restored cluster before all of its backup is there, whatever becomes of the pod that brings it', async () => {

@@ -84,8 +84,10 @@ export function nextMoves(partitions: Partition[], members: number[], known: Zon
     replace(gift.partition, gift.rich, gift.poor);
   }
   return changed().map((partition) => ({
-    ...{ topic: partition.topic, index: partition.index },
-    ...{ before: partition.copies, after: wanted.get(partition) ?? [] },
+    topic: partition.topic,
+    index: partition.index,
+    before: partition.copies,
+    after: wanted.get(partition) ?? [],
   }));
 }
 

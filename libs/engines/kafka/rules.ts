@@ -65,8 +65,13 @@ function groupsOf({ controllers, members, storage, pod }: KafkaSpec): Groups | u
 function template(spec: KafkaSpec): Template {
   const { version, image, members, storage, config, externalAccess, password, users, backup, paused } = spec;
   return {
-    ...{ version, paused, ports, backup, pod: podOf(spec.pod) },
-    ...{ members: members + (spec.controllers?.members ?? 0), groups: groupsOf(spec) },
+    version,
+    paused,
+    ports,
+    backup,
+    pod: podOf(spec.pod),
+    members: members + (spec.controllers?.members ?? 0),
+    groups: groupsOf(spec),
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
     ...claimFor(storage),
@@ -118,7 +123,9 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
     // However long it takes to read its data after a crash.
     startupProbe: {
       tcpSocket: { port },
-      ...{ periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
+      periodSeconds: 1,
+      timeoutSeconds: 3,
+      failureThreshold: 1_000_000,
     },
     livenessProbe: {
       exec: { command: ['sh', '-c', listensOn(port)] },

@@ -107,7 +107,9 @@ export function topicsChange(
   ].join('; ');
   if (why === '') return undefined;
   return {
-    ...{ why, created, configs: Object.fromEntries(configs) },
+    why,
+    created,
+    configs: Object.fromEntries(configs),
     grown: Object.fromEntries(grown.map(({ wanted: { name, partitions } }) => [name, partitions])),
   };
 }

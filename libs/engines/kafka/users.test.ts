@@ -23,7 +23,9 @@ function storyOf(given: object) {
   const story = storyWith(engine.connectedTo(likeness.connect) as Engine, node, kafkaSpec.parse(given));
   const put = (password: string) =>
     node.kube.put(resourceTypes.secret, {
-      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { namespace: 'default', name: 'of-shop' } },
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { namespace: 'default', name: 'of-shop' },
       data: dataOf({ password }),
     });
   put('the first');

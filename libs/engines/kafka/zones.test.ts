@@ -36,7 +36,12 @@ for (const [labels, zone] of [
 /** Twelve partitions, each with copies at these members. */
 const spreadOver = (...copies: number[]): Partition[] =>
   Array.from({ length: 12 }, (_, index) => ({
-    ...{ topic: 'orders', index, leader: copies[0], copies, wanted: copies, inSync: copies },
+    topic: 'orders',
+    index,
+    leader: copies[0],
+    copies,
+    wanted: copies,
+    inSync: copies,
   }));
 
 /** All moves that there are to do, one round after another. */

@@ -35,7 +35,10 @@ const stories: Stories<MongodbSpec, Story<MongodbSpec> & { likeness: MongodbLike
     putSecrets(node.kube);
     const isRunning = runsAsAsked(mongodbRules, node);
     return {
-      ...{ engine: mongodb.connectedTo(likeness.connect) as Engine, node, spec, likeness },
+      engine: mongodb.connectedTo(likeness.connect) as Engine,
+      node,
+      spec,
+      likeness,
       violations: likeness.violations,
       isAtGoal: (wanted) =>
         isRunning(wanted) &&

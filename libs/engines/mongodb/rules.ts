@@ -42,7 +42,13 @@ function template(spec: MongodbSpec): Template {
   const { version, image, members, storage, config, password, backup, pod = {}, paused } = spec;
   const { users, databases } = spec;
   return {
-    ...{ members, version, paused, pod, backup, users, databases },
+    members,
+    version,
+    paused,
+    pod,
+    backup,
+    users,
+    databases,
     password: { ...password, members: true },
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
@@ -79,11 +85,15 @@ function process({
     // However long it takes to replay its journal.
     startupProbe: {
       tcpSocket: { port: clientPort },
-      ...{ periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
+      periodSeconds: 1,
+      timeoutSeconds: 3,
+      failureThreshold: 1_000_000,
     },
     livenessProbe: {
       tcpSocket: { port: clientPort },
-      ...{ periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 3 },
+      periodSeconds: 10,
+      timeoutSeconds: 5,
+      failureThreshold: 3,
     },
     // It writes all that it has in memory before it ends.
     endsWithinSeconds: 120,

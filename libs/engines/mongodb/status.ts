@@ -18,7 +18,10 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     sentence: 'a member leads, and takes writes',
     ready,
     unready: members.map(({ name }) => name).filter((name) => !ready.includes(name)),
-    ...{ wanted: template.members, present, currentVersion: lowest, formed },
+    wanted: template.members,
+    present,
+    currentVersion: lowest,
+    formed,
     targetVersion: formed && lowest !== askedVersion ? askedVersion : undefined,
     advice: 'They are changed one after another.',
   });

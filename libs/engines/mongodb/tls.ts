@@ -34,14 +34,19 @@ export function withTls(world: World<MongodbSpec, MongodbSaid>): World<MongodbSp
   if (mode === 0 || !config) return { ...world, template: { ...template, issuesFor } };
   const tls: MemberTls = memberTls.parse({ clients: { files, own: files, isChecked: false, trusts } });
   const settings = {
-    ...{ mode: modes[mode], certificateKeyFile: tlsPair, CAFile: `${tlsFolder}/${files.authority}` },
+    mode: modes[mode],
+    certificateKeyFile: tlsPair,
+    CAFile: `${tlsFolder}/${files.authority}`,
     allowConnectionsWithoutCertificates: true,
   };
   const text = withSetting(config.text, 'net', { tls: settings });
   return {
     ...world,
     template: {
-      ...{ ...template, issuesFor, tls: { ...tls, fromMs }, config: { ...config, text } },
+      ...template,
+      issuesFor,
+      tls: { ...tls, fromMs },
+      config: { ...config, text },
       settings: { ...template.settings, 'spec.tls': tls },
     },
   };

@@ -38,7 +38,10 @@ export function see(world: AnyWorld<MongodbSpec, MongodbSaid>): World {
   const primary = known.find(({ said }) => said.state === 'primary');
   const { features = '' } = [primary, ...known].find((each) => each?.said.features)?.said ?? {};
   return {
-    ...{ ...world, members, primary, features },
+    ...world,
+    members,
+    primary,
+    features,
     set: known[0]?.said.set ?? undefined,
     askedVersion: wantedVersion,
     wantedVersion: isReadable(world, features) ? wantedVersion : template.version,

@@ -43,7 +43,9 @@ const stories: Stories<MysqlSpec> = {
     putSecrets(node.kube);
     for (const number of [0, 1, 2])
       node.kube.put(resourceTypes.configMap, {
-        ...{ apiVersion: 'v1', kind: 'ConfigMap', data: { 'my.cnf': `max_connections=10${number}` } },
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        data: { 'my.cnf': `max_connections=10${number}` },
         metadata: { namespace: key.namespace, name: `settings-${number}` },
       });
     const isRunning = runsAsAsked(mysqlRules, node);
@@ -57,7 +59,9 @@ const stories: Stories<MysqlSpec> = {
       return planned;
     };
     return {
-      ...{ engine: { ...engine, plan }, node, spec },
+      engine: { ...engine, plan },
+      node,
+      spec,
       violations: () => [
         ...broken,
         ...likeness.violations(),

@@ -133,12 +133,16 @@ export type MysqlSpec = z.infer<typeof mysqlSpec>;
 
 export const mysqlResource = {
   ...oracleApi,
-  ...{ kind: 'Cluster', plural: 'mysqlclusters', singular: 'mysqlcluster', shortNames: ['mysql'] },
+  kind: 'Cluster',
+  plural: 'mysqlclusters',
+  singular: 'mysqlcluster',
+  shortNames: ['mysql'],
   description: 'MySQL with group replication, kept running by Quorate.',
   spec: mysqlSpec,
   status: memberStatus,
   printerColumns: memberColumns({
-    ...{ name: 'Members', jsonPath: '.spec.members' },
+    name: 'Members',
+    jsonPath: '.spec.members',
     description: 'Members wanted.',
   }),
   scale: { specReplicasPath: '.spec.members', statusReplicasPath: '.status.readyMembers' },

@@ -49,12 +49,21 @@ function template(spec: MysqlSpec): Template {
   const { users, databases, backup } = spec;
   const { nodeSelector, affinity, tolerations, securityContext, imagePullSecret } = spec;
   const given = {
-    ...{ nodeSelector, affinity, tolerations, securityContext },
-    ...{ imagePullSecrets: imagePullSecret, resources: resources?.server },
+    nodeSelector,
+    affinity,
+    tolerations,
+    securityContext,
+    imagePullSecrets: imagePullSecret,
+    resources: resources?.server,
   };
   const asked = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
   return {
-    ...{ members, version, paused, users, databases, backup },
+    members,
+    version,
+    paused,
+    users,
+    databases,
+    backup,
     pod: { ...asked, ...pod },
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${repository}:${tag}`,
@@ -140,11 +149,15 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
     // However long it takes to recover, or to bring its data to a newer version.
     startupProbe: {
       tcpSocket: { port: clientPort },
-      ...{ periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
+      periodSeconds: 1,
+      timeoutSeconds: 3,
+      failureThreshold: 1_000_000,
     },
     livenessProbe: {
       exec: { command: ['sh', '-c', `! ${asked(isStuck)} | grep hangs`] },
-      ...{ periodSeconds: 30, timeoutSeconds: 5, failureThreshold: 2 },
+      periodSeconds: 30,
+      timeoutSeconds: 5,
+      failureThreshold: 2,
       // It may not end by itself, and its data survives that.
       terminationGracePeriodSeconds: 10,
     },

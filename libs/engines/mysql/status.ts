@@ -16,9 +16,14 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const serves = formed && (primary !== undefined || isLed);
   const sentence = 'the primary takes writes';
   const status = statusFor(world, reason, decided, {
-    ...{ serves, sentence, ready },
+    serves,
+    sentence,
+    ready,
     unready: servers.map(({ name }) => name).filter((name) => !ready.includes(name)),
-    ...{ wanted: template.members, present: servers.length, currentVersion: lowest, formed },
+    wanted: template.members,
+    present: servers.length,
+    currentVersion: lowest,
+    formed,
     targetVersion: formed && lowest !== askedVersion ? askedVersion : undefined,
     advice: 'They are changed one after another.',
   });

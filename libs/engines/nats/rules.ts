@@ -65,7 +65,12 @@ export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
   isLoaded: true,
   template: ({ version, image, members, storage, backup, pod = {}, paused, replaceAfter }) => ({
     replaceAfter,
-    ...{ version, members, backup, pod, paused, ports },
+    version,
+    members,
+    backup,
+    pod,
+    paused,
+    ports,
     // The image without Alpine has no shell.
     imageOf: (tag) => `${image}:${tag}-alpine`,
     ...claimFor(storage),

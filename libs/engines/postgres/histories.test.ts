@@ -17,7 +17,9 @@ import { postgresLikeness } from './simulator/simulator.ts';
 const versions = ['17.5', '17.6', '17.7', '18.1', '18.2'];
 
 const backup = continuousBackup.parse({
-  ...{ continuous: true, schedule: '0 3 * * *', to: { claim: { name: 'backups' } } },
+  continuous: true,
+  schedule: '0 3 * * *',
+  to: { claim: { name: 'backups' } },
 });
 
 const stories: Stories<PostgresSpec> = {
@@ -73,7 +75,9 @@ const stories: Stories<PostgresSpec> = {
     putSecrets(node.kube);
     const isRunning = runsAsAsked(postgresRules, node);
     return {
-      ...{ engine: postgres.connectedTo(likeness.connect) as Engine, node, spec },
+      engine: postgres.connectedTo(likeness.connect) as Engine,
+      node,
+      spec,
       violations: () => [
         ...likeness.violations(),
         ...(modes().includes(onlyTls) && isToldOtherwise()

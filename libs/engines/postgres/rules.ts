@@ -50,7 +50,13 @@ function template(spec: PostgresSpec): Template {
   const { version, image, members, storage, config, password, backup, pod = {}, paused } = spec;
   const { users, databases } = spec;
   return {
-    ...{ members, version, paused, pod, backup, users, databases },
+    members,
+    version,
+    paused,
+    pod,
+    backup,
+    users,
+    databases,
     password: { ...password, members: true },
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
@@ -93,7 +99,9 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
     // However long it takes to copy the data, or to replay it.
     startupProbe: {
       tcpSocket: { port: clientPort },
-      ...{ periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
+      periodSeconds: 1,
+      timeoutSeconds: 3,
+      failureThreshold: 1_000_000,
     },
     livenessProbe,
     // It writes all that it has in memory before it ends.

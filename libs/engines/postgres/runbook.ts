@@ -189,7 +189,9 @@ export const plan = planBy<PostgresSpec, PostgresSaid, World>({
     const { wantedVersion, template } = world;
     const isReadable = partsOf(wantedVersion).major === partsOf(template.version).major;
     const found = {
-      ...{ ...world, ...serversOf(world), askedVersion: wantedVersion },
+      ...world,
+      ...serversOf(world),
+      askedVersion: wantedVersion,
       wantedVersion: isReadable ? wantedVersion : template.version,
     };
     return { ...found, ...withOwnLines(found) };

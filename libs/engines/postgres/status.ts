@@ -20,7 +20,10 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     sentence: 'the primary takes writes',
     ready,
     unready: servers.map(({ name }) => name).filter((name) => !ready.includes(name)),
-    ...{ wanted: template.members, present: servers.length, currentVersion: lowest, formed },
+    wanted: template.members,
+    present: servers.length,
+    currentVersion: lowest,
+    formed,
     targetVersion: formed && lowest !== askedVersion ? askedVersion : undefined,
     advice: 'They are changed one after another.',
   });

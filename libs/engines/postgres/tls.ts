@@ -31,7 +31,8 @@ export function withTls(world: World<PostgresSpec, PostgresSaid>): World<Postgre
   return {
     ...world,
     template: {
-      ...{ ...template, issuesFor },
+      ...template,
+      issuesFor,
       // They restart for no other certificate.
       tls: tlsIn(mode, { ...turn, trusts: '' }),
       config: { ...config, text: [config.text, ...lines.map((line) => `${line}\n`)].join('') },

@@ -156,7 +156,9 @@ function readLine(line: string): NodeLine {
   const [endpoint = '', name = ''] = address.split(',');
   return {
     // Its name is known only once it has said so itself.
-    ...{ id, name: name.split('.')[0] || shortId(id), link },
+    id,
+    name: name.split('.')[0] || shortId(id),
+    link,
     ip: endpoint.replace(/:\d+(@\d+)?$/, ''),
     flags: flags.split(','),
     of: of === '-' ? null : of,

@@ -88,7 +88,9 @@ const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
     const likeness = redisLikeness(backupShards);
     const node = simulatedNode('redis', likeness);
     return {
-      ...{ engine: redis.connectedTo(cutOff(likeness.connect), node.nowMs) as Engine, node, spec },
+      engine: redis.connectedTo(cutOff(likeness.connect), node.nowMs) as Engine,
+      node,
+      spec,
       annotations: backupShards > 0 ? restoredFrom : {},
       violations: likeness.violations,
       isAtGoal(wanted, { reason }) {

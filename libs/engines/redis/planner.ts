@@ -15,8 +15,10 @@ function shardsOf(facts: RedisFacts): Shard[] {
   if (!resource) return [];
   const { uid } = resource;
   const seen = {
-    ...{ facts, cluster: { namespace, name, uid } },
-    ...{ pods: owned(facts.pods, uid), claims: owned(facts.claims, uid) },
+    facts,
+    cluster: { namespace, name, uid },
+    pods: owned(facts.pods, uid),
+    claims: owned(facts.claims, uid),
   };
   return (hasOnePrimary(undefined, facts) ? groupOf(seen).ring : ringOf(seen)).shards;
 }

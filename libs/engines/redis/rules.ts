@@ -42,11 +42,16 @@ function template(spec: RedisSpec): Template {
   const { version, image, storage, config, password, backup, pod = {}, paused } = spec;
   return {
     members: wantedNodes(spec),
-    ...{ version, paused, pod, password, backup },
+    version,
+    paused,
+    pod,
+    password,
+    backup,
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
     ports: { client: clientPort, bus: busPort },
-    ...{ tlsPort, leavesTls: spec.tls === undefined },
+    tlsPort,
+    leavesTls: spec.tls === undefined,
     user: 'default',
     ...claimFor(storage),
     config: { path: 'spec.config', text: configText(config) },
@@ -238,10 +243,14 @@ function process({
 /** However long it takes to begin: to end it before would only begin that anew. */
 const startupProbe = {
   tcpSocket: { port: clientPort },
-  ...{ periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
+  periodSeconds: 1,
+  timeoutSeconds: 3,
+  failureThreshold: 1_000_000,
 };
 
 const livenessProbe = {
   tcpSocket: { port: clientPort },
-  ...{ periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 3 },
+  periodSeconds: 10,
+  timeoutSeconds: 5,
+  failureThreshold: 3,
 };

@@ -38,12 +38,22 @@ function statusWhere(members: Record<string, RedisSaid>, wanted = 'Available') {
   );
   const notes = formatNotes({ seeds: 3, lastNumber: 3, formed: true, version: '7.0.15' });
   const facts: RedisFacts = {
-    ...{ namespace: 'default', name: 'cache', members, nodes: {} },
+    namespace: 'default',
+    name: 'cache',
+    members,
+    nodes: {},
     resource: {
-      ...{ uid: 'uid', resourceVersion: '1', createdAtMs: 0, deleting: false, orphaning: false },
+      uid: 'uid',
+      resourceVersion: '1',
+      createdAtMs: 0,
+      deleting: false,
+      orphaning: false,
       notes: parseNotes(notes, 300),
     },
-    ...{ pods: { ok: true, value: pods }, claims: none, services: none, budgets: none },
+    pods: { ok: true, value: pods },
+    claims: none,
+    services: none,
+    budgets: none,
   };
   const { status } = planner.plan(spec, facts, 60_000);
   return status?.conditions.find(({ type }) => type === wanted);

@@ -42,7 +42,10 @@ export function withTls<Where extends AnyWorld<RedisSpec, RedisSaid>>(world: Whe
   return {
     ...world,
     template: {
-      ...{ ...template, issuesFor, tls: { ...tls, fromMs }, settings },
+      ...template,
+      issuesFor,
+      tls: { ...tls, fromMs },
+      settings,
       ...(config && { config: { ...config, text: forTls(config.text) } }),
     },
   };

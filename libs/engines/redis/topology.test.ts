@@ -6,19 +6,25 @@ import { ringOf } from './topology.ts';
 test('who has only heard of a lost primary does not hide that its slots are lost', () => {
   const id = 'a'.repeat(40);
   const lost: LostNode = {
-    ...{ id, name: 'cache-2', ip: '', isFailed: true, of: null },
+    id,
+    name: 'cache-2',
+    ip: '',
+    isFailed: true,
+    of: null,
     slots: [[0, 5000]],
   };
   const nodeWith = (own: string, known: LostNode): NodeFact => ({
-    ...{
-      id: own.repeat(40),
-      version: '7.0.15',
-      isWhole: false,
-      of: null,
-      isLinked: false,
-      isElectable: false,
-    },
-    ...{ follows: null, slots: [], moving: [], reaches: [], lost: [known] },
+    id: own.repeat(40),
+    version: '7.0.15',
+    isWhole: false,
+    of: null,
+    isLinked: false,
+    isElectable: false,
+    follows: null,
+    slots: [],
+    moving: [],
+    reaches: [],
+    lost: [known],
   });
   const said = {
     'cache-1': nodeWith('b', { ...lost, name: 'aaaaaaaaaa', slots: [] }),

@@ -140,7 +140,7 @@ function nodesOf(world: Seen): Node[] {
   };
   const nodes = answers.map(({ name, said }): Node => {
     const { id, of, slots } = said;
-    return { ...{ id, name, said, of, slots, isFailed: false }, ...placed(name) };
+    return { id, name, said, of, slots, isFailed: false, ...placed(name) };
   });
   const missed = answers
     .flatMap(({ said }) => said.lost)
@@ -152,7 +152,7 @@ function nodesOf(world: Seen): Node[] {
   for (const { id, name, of, slots, isFailed } of missed) {
     const before = nodes.find((node) => node.id === id);
     const place = isSucceeded(name) ? { number: undefined, pod: undefined, claim: undefined } : placed(name);
-    if (!before) nodes.push({ ...{ id, name, of, slots, isFailed, said: undefined }, ...place });
+    if (!before) nodes.push({ id, name, of, slots, isFailed, said: undefined, ...place });
     // Who has heard of a successor counts: by then the one that failed has no slots any more.
     else if (isFailed && name === before.name && countOf(slots) < countOf(before.slots))
       Object.assign(before, { slots, isFailed });

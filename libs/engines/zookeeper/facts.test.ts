@@ -18,7 +18,9 @@ version=20000013f`;
 
 test('a server tells who votes', () => {
   assert.deepEqual(readServer(srvr, conf), {
-    ...{ version: '3.9.6', role: 'follower', voters: ['locks-1', 'locks-3'] },
+    version: '3.9.6',
+    role: 'follower',
+    voters: ['locks-1', 'locks-3'],
     configuration: '000000020000013f',
   });
 });

@@ -39,7 +39,9 @@ test('whatever happens, the members that are asked for vote, and no confirmed wr
         const isRunning = runsAsAsked(zookeeperRules, node);
         const names = () => node.kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.name);
         return {
-          ...{ engine: zookeeper.connectedTo(likeness.connect) as Engine, node, spec },
+          engine: zookeeper.connectedTo(likeness.connect) as Engine,
+          node,
+          spec,
           violations: likeness.violations,
           isAtGoal: (wanted) => isRunning(wanted) && likeness.voters().join() === names().sort().join(),
         };

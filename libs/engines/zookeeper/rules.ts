@@ -42,7 +42,12 @@ export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperSaid, Start> = {
 function template(spec: ZookeeperSpec): Template {
   const { version, image, members, storage, config, backup, pod = {}, paused } = spec;
   return {
-    ...{ members, version, paused, pod, backup, ports },
+    members,
+    version,
+    paused,
+    pod,
+    backup,
+    ports,
     password: { members: 'only' },
     replaceAfter: spec.replaceAfter,
     imageOf: (tag) => `${image}:${tag}`,
@@ -95,11 +100,15 @@ function process({
     // However long it takes to read its data. Its port is open before that.
     startupProbe: {
       exec: { command: ['bash', '-c', answers('ruok', 'imok', tls?.members?.isOnly)] },
-      ...{ periodSeconds: 2, timeoutSeconds: 3, failureThreshold: 1_000_000 },
+      periodSeconds: 2,
+      timeoutSeconds: 3,
+      failureThreshold: 1_000_000,
     },
     livenessProbe: {
       tcpSocket: { port: ports.client },
-      ...{ periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
+      periodSeconds: 10,
+      timeoutSeconds: 5,
+      failureThreshold: 6,
     },
   };
 }

@@ -29,7 +29,8 @@ async function shownEdit() {
   const shown = await foreseeEdit(looking, manifest);
   const before = kube.writes.length;
   return {
-    ...{ found, node },
+    found,
+    node,
     written: () => kube.writes.slice(before),
     apply: () => applyAsForeseen(kube, () => foreseeEdit(looking, manifest), manifest, shown),
     /** Something is written to the resource, e.g. its status. */

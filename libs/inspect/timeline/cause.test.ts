@@ -35,8 +35,13 @@ function event(
       subject: `quorate.events.local.etcd.default.db.${resource}.${name}`,
       storedAt: at(second),
       event: {
-        ...{ specversion: '1.0', id: `${name}/${second}`, source: 'test', type: `io.quorate.kube.${type}` },
-        ...{ time: at(second), datacontenttype: 'application/json', data },
+        specversion: '1.0',
+        id: `${name}/${second}`,
+        source: 'test',
+        type: `io.quorate.kube.${type}`,
+        time: at(second),
+        datacontenttype: 'application/json',
+        data,
       },
     },
   };
@@ -48,16 +53,20 @@ function pass(
 ): RecordingEntry {
   const { message, about, conditions = [], ...rest } = part;
   const decision = readDecision({
-    ...{ format: 1, id: `decision-${second}`, kube: 'local', key: 'etcd/default/db', worker: 'w' },
-    ...{
-      engine: { name: 'etcd', version: 3 },
-      wokenBy: [],
-      traceId: '',
-      time: at(second),
-      spec: {},
-      nowMs: 0,
-    },
-    ...{ facts: { pods: { ok: true, value: [] } }, steps: [], durationMs: { observe: 1, plan: 1, act: 1 } },
+    format: 1,
+    id: `decision-${second}`,
+    kube: 'local',
+    key: 'etcd/default/db',
+    worker: 'w',
+    engine: { name: 'etcd', version: 3 },
+    wokenBy: [],
+    traceId: '',
+    time: at(second),
+    spec: {},
+    nowMs: 0,
+    facts: { pods: { ok: true, value: [] } },
+    steps: [],
+    durationMs: { observe: 1, plan: 1, act: 1 },
     plan: { reason: 'Reason', message, about, steps: [], status: { conditions } },
     ...rest,
   });
@@ -65,7 +74,11 @@ function pass(
 }
 
 const did = (step: string, name: string, why = `pod ${name}: ${step}`): StepRecord => ({
-  ...{ step, subject: name, why, outcome: 'done', durationMs: 1 },
+  step,
+  subject: name,
+  why,
+  outcome: 'done',
+  durationMs: 1,
   object: { kind: 'Pod', name, uid: `uid-${name}` },
 });
 const scaling = { type: 'Scaling', status: 'True', reason: 'R', message: '' };

@@ -60,7 +60,9 @@ test('an application finds all that it needs, and later another password', async
 
   const password = 'a/b@c';
   const { metadata: of } = kube.put(resourceTypes.secret, {
-    ...{ apiVersion: 'v1', kind: 'Secret', data: dataOf({ password }) },
+    apiVersion: 'v1',
+    kind: 'Secret',
+    data: dataOf({ password }),
     metadata: { name: passwordSecretName(cluster.name), namespace: cluster.namespace },
   });
   assert.equal(await read(password), 'outdated');
@@ -123,7 +125,9 @@ test('it is noted when applications were last told to come to another port', asy
 test('an application comes with TLS where members want it, and knows whom to trust', async () => {
   const kube = createMemoryKube();
   kube.put(resourceTypes.secret, {
-    ...{ apiVersion: 'v1', kind: 'Secret', data: dataOf({ 'ca.crt': 'somebody' }) },
+    apiVersion: 'v1',
+    kind: 'Secret',
+    data: dataOf({ 'ca.crt': 'somebody' }),
     metadata: { name: 'example-tls', namespace: cluster.namespace },
   });
   const args = argsOf(null, ownCertificate(cluster.name));

@@ -50,7 +50,10 @@ export function addressFor(rules: Rules, cluster: ClusterName, template: Templat
   const { ports, roles, scheme = rules.name, user, database, options, tlsOption, tlsPort } = template;
   const service = roleServiceName(cluster.name, roles?.[0] ?? 'client');
   return {
-    ...{ type: rules.name, host: `${service}.${cluster.namespace}.svc`, port: ports.client, scheme },
+    type: rules.name,
+    host: `${service}.${cluster.namespace}.svc`,
+    port: ports.client,
+    scheme,
     ...(user !== undefined && { user }),
     ...(database !== undefined && { database }),
     ...(options !== undefined && { options }),
@@ -80,7 +83,10 @@ export function bindingEntries(
   const query = ending && `?${ending}`;
   const path = database === undefined && query === '' ? '' : `/${database ?? ''}${query}`;
   return {
-    ...{ type, host, port: String(port), uri: `${scheme}${secure}://${login}${host}:${port}${path}` },
+    type,
+    host,
+    port: String(port),
+    uri: `${scheme}${secure}://${login}${host}:${port}${path}`,
     ...(database !== undefined && { database }),
     ...(authority !== undefined && { 'ca.crt': authority }),
     ...(password !== undefined && { username: user, password }),

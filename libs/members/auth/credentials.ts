@@ -68,7 +68,8 @@ export async function observeWithCredentials<Said>(
   const users = template?.users;
   const secret = passwords?.members;
   const facts = {
-    ...{ ...(await observe(rules, questions, context)), ...(fact && { password: fact }) },
+    ...(await observe(rules, questions, context)),
+    ...(fact && { password: fact }),
     ...(missingSecret !== undefined && { missingSecret }),
     ...(users && secret !== undefined && { users: await answer(() => readUsers(context, users, secret)) }),
   };

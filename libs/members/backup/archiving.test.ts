@@ -8,7 +8,9 @@ import { continuousBackup } from './spec.ts';
 
 const sinceMs = Date.parse('2026-12-24T08:00:00Z');
 const backup = continuousBackup.parse({
-  ...{ continuous: true, schedule: '0 3 * * *', to: { claim: { name: 'b' } } },
+  continuous: true,
+  schedule: '0 3 * * *',
+  to: { claim: { name: 'b' } },
 });
 const cluster = { namespace: 'ns', name: 'orders', uid: 'c' };
 const complete = { name: 'b', at: '2026-12-24T08:01:00Z', isComplete: true, message: '' };
@@ -16,9 +18,13 @@ const complete = { name: 'b', at: '2026-12-24T08:01:00Z', isComplete: true, mess
 function world(pod: object | null, said: LogProgress | null = null, more: object = {}): World {
   const log = { ok: true, value: { pod, said, image: 'quorate:1' } as LogFact };
   return {
-    ...{ rules: { name: 'shop', resource: { group: 'quorate.io', version: 'v1', kind: 'Shop' } }, cluster },
-    ...{ template: { backup, pod: {}, roles: ['primary'] }, notes: { formed: true }, pods: [] },
-    ...{ facts: { log }, resource: { lastBackup: complete } },
+    rules: { name: 'shop', resource: { group: 'quorate.io', version: 'v1', kind: 'Shop' } },
+    cluster,
+    template: { backup, pod: {}, roles: ['primary'] },
+    notes: { formed: true },
+    pods: [],
+    facts: { log },
+    resource: { lastBackup: complete },
     ...more,
   } as unknown as World;
 }

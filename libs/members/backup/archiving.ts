@@ -35,17 +35,26 @@ function logPod(world: World, image: string): KubeObject | undefined {
   const { name, namespace, uid } = cluster;
   const tls = clientFiles(pods, template.tls?.clients?.own);
   const job: LogJob = {
-    ...{ to: backup.to, isEncrypted: backup.encryption !== undefined, engine: rules.name },
+    to: backup.to,
+    isEncrypted: backup.encryption !== undefined,
+    engine: rules.name,
     cluster: { kind: rules.resource.kind, namespace, name, uid },
-    ...{ host: `${roleServiceName(name, leading)}.${namespace}.svc`, life: lifeOf(world) },
+    host: `${roleServiceName(name, leading)}.${namespace}.svc`,
+    life: lifeOf(world),
     // Its text must not depend on the order of what was read.
     ...(tls && { tls: certificateFiles.parse(tls) }),
   };
   const made = jobPod({
-    ...{ image, job, place: backup, command: 'log', clusterName: name },
+    image,
+    job,
+    place: backup,
+    command: 'log',
+    clusterName: name,
     imagePullSecrets: pod.imagePullSecrets,
     metadata: {
-      ...{ name: logPodName(name), namespace, labels: labelsOf({ engine: 'log', namespace, name }) },
+      name: logPodName(name),
+      namespace,
+      labels: labelsOf({ engine: 'log', namespace, name }),
       ownerReferences: [ownerReference(rules, cluster)],
     },
   });
@@ -88,8 +97,10 @@ export function continuouslyKept(world: World): Condition[] {
   const { facts, template, resource } = world;
   if (!template.backup?.continuous || !facts.log?.ok) return [];
   const condition = (reason: string, message: string): Condition => ({
-    ...{ type: 'BackedUpContinuously', status: reason === 'Complete' ? 'True' : 'False' },
-    ...{ reason, message },
+    type: 'BackedUpContinuously',
+    status: reason === 'Complete' ? 'True' : 'False',
+    reason,
+    message,
   });
   const { pod, said } = facts.log.value;
   if (pod && !keeperOf(world)) {

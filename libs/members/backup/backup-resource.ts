@@ -58,17 +58,23 @@ export const backupResource = {
   }),
   printerColumns: [
     {
-      ...{ name: 'Kind', type: 'string', jsonPath: '.spec.cluster.kind' },
+      name: 'Kind',
+      type: 'string',
+      jsonPath: '.spec.cluster.kind',
       description: 'The kind of the cluster.',
     },
     {
-      ...{ name: 'Cluster', type: 'string', jsonPath: '.spec.cluster.name' },
+      name: 'Cluster',
+      type: 'string',
+      jsonPath: '.spec.cluster.name',
       description: 'The cluster whose data is kept.',
     },
     { name: 'State', type: 'string', jsonPath: '.status.state', description: 'How far it is.' },
     { name: 'Size', type: 'string', jsonPath: '.status.size', description: 'How large it is.' },
     {
-      ...{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+      name: 'Age',
+      type: 'date',
+      jsonPath: '.metadata.creationTimestamp',
       description: 'Since when it exists.',
     },
   ],

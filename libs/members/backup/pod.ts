@@ -85,7 +85,12 @@ const bringing = (
   folder: { name: string; mountPath: string },
   { securityContext, resources }: ReturnType<typeof jobContainer>,
 ) => ({
-  ...{ name: 'bring', image, ...lastWords, securityContext, resources, volumeMounts: [folder] },
+  name: 'bring',
+  image,
+  ...lastWords,
+  securityContext,
+  resources,
+  volumeMounts: [folder],
   command: ['sh', '-c', bring, 'bring', name, folder.mountPath],
 });
 
@@ -102,7 +107,9 @@ for folder in '' $PATH; do
 done`;
 
 export const sourceOf = ({ to, folder, isEncrypted, fileOf, at }: BackupSource): BackupSource => ({
-  ...{ to, folder, isEncrypted },
+  to,
+  folder,
+  isEncrypted,
   ...(fileOf !== undefined && { fileOf }),
   ...(at !== undefined && { at }),
 });
@@ -149,7 +156,12 @@ export function restoringContainers(options: {
     ...(restore
       ? [
           {
-            ...{ name: 'restore', image, command: restore, env, ...lastWords, volumeMounts: [data] },
+            name: 'restore',
+            image,
+            command: restore,
+            env,
+            ...lastWords,
+            volumeMounts: [data],
             ...(resources && { resources }),
           },
         ]

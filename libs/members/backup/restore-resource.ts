@@ -82,12 +82,16 @@ export const restoreResource = {
   printerColumns: [
     { name: 'Backup', type: 'string', jsonPath: '.spec.backup', description: 'The backup.' },
     {
-      ...{ name: 'Cluster', type: 'string', jsonPath: '.spec.cluster.name' },
+      name: 'Cluster',
+      type: 'string',
+      jsonPath: '.spec.cluster.name',
       description: 'The cluster that begins with it.',
     },
     { name: 'State', type: 'string', jsonPath: '.status.state', description: 'How far it is.' },
     {
-      ...{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+      name: 'Age',
+      type: 'date',
+      jsonPath: '.metadata.creationTimestamp',
       description: 'Since when it exists.',
     },
   ],

@@ -166,7 +166,8 @@ export function requestFor(
   const short =
     name.length <= longestName ? name : `${name.slice(0, longestName - 9)}-${digest(name).slice(0, 8)}`;
   return {
-    ...{ apiVersion: `${group}/${version}`, kind },
+    apiVersion: `${group}/${version}`,
+    kind,
     metadata: { name: short, namespace: asker.namespace },
     spec,
   };
@@ -210,8 +211,10 @@ const endOf = ({ name, at, message }: Pick<Outcome, 'name' | 'at' | 'message'>):
   `${name}, ${at}: ${message}`;
 
 const said = (type: string, reason: string, message: string): Condition => ({
-  ...{ type, status: reason === 'Complete' ? 'True' : 'False' },
-  ...{ reason, message },
+  type,
+  status: reason === 'Complete' ? 'True' : 'False',
+  reason,
+  message,
 });
 
 const isoMinutes = (ms: number): string => `${new Date(ms).toISOString().slice(0, 16)}Z`;

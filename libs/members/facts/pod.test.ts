@@ -95,8 +95,10 @@ test('a container that crashes over and over, while it waits and while it runs a
   assert.equal(crashing.hindrance?.words, 'CrashLoopBackOff (exit code 2: unknown flag: --nonesuch)');
   assert.equal(crashing.hasRun, true);
   const running = {
-    ...{ name: 'db', restartCount: 4 },
-    ...{ state: { running: { startedAt: since } }, lastState: terminated },
+    name: 'db',
+    restartCount: 4,
+    state: { running: { startedAt: since } },
+    lastState: terminated,
   };
   const again = podFact(pod({ phase: 'Running', conditions: [notReady], containerStatuses: [running] }));
   assert.deepEqual([again.hindrance?.reason, again.hindrance?.runsSinceMs], ['ContainerFailing', atMs]);

@@ -133,7 +133,10 @@ function mendBinding(world: World): Step[] {
   const name = bindingSecretName(cluster.name);
   const address = addressFor(rules, cluster, template);
   const args: ApplyBinding = {
-    ...{ metadata: metadata(rules, cluster, name), address, passwordVersion, authority },
+    metadata: metadata(rules, cluster, name),
+    address,
+    passwordVersion,
+    authority,
     // Else a plan that fails for hours stays the same.
     ...(template.tls && { nowMs }),
   };

@@ -34,13 +34,19 @@ export function ownLabels(
 export function ownerReference(rules: Rules, cluster: Cluster): OwnerReference {
   const { group, version, kind } = rules.resource;
   return {
-    ...{ apiVersion: `${group}/${version}`, kind, name: cluster.name, uid: cluster.uid },
-    ...{ controller: true, blockOwnerDeletion: true },
+    apiVersion: `${group}/${version}`,
+    kind,
+    name: cluster.name,
+    uid: cluster.uid,
+    controller: true,
+    blockOwnerDeletion: true,
   };
 }
 
 export const metadata = (rules: Rules, cluster: Cluster, name: string, group?: string) => ({
-  ...{ name, namespace: cluster.namespace, labels: ownLabels(rules, cluster, name, group) },
+  name,
+  namespace: cluster.namespace,
+  labels: ownLabels(rules, cluster, name, group),
   ownerReferences: [ownerReference(rules, cluster)],
 });
 

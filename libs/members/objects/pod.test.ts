@@ -9,7 +9,12 @@ test('what a probe leaves behind is seen to where it runs commands, and nowhere 
     const template = rules.template(spec);
     const probed = { ...rules, process: () => ({ dataFolder: '/data', readinessProbe }) };
     const pod = memberPod(probed, {
-      ...{ cluster, spec, template, number: 1, start: undefined, claimName: undefined },
+      cluster,
+      spec,
+      template,
+      number: 1,
+      start: undefined,
+      claimName: undefined,
     });
     return (pod['spec'] as { shareProcessNamespace?: boolean }).shareProcessNamespace;
   };
@@ -22,11 +27,20 @@ test('what makes data of a backup may take as much as the member', () => {
   const spec = { version: '1.0.0', pod: { resources } };
   const restoring = { ...rules, process: () => ({ dataFolder: '/data', restore: ['load'] }) };
   const origin = {
-    ...{ to: { claim: { name: 'backups' } }, folder: 'db/1', isEncrypted: false },
-    ...{ restore: 'uid', askedAtMs: 0, image: 'quorate' },
+    to: { claim: { name: 'backups' } },
+    folder: 'db/1',
+    isEncrypted: false,
+    restore: 'uid',
+    askedAtMs: 0,
+    image: 'quorate',
   };
   const pod = memberPod(restoring, {
-    ...{ cluster, spec, template: rules.template(spec), number: 1, start: undefined, claimName: undefined },
+    cluster,
+    spec,
+    template: rules.template(spec),
+    number: 1,
+    start: undefined,
+    claimName: undefined,
     beginning: { origin, share: { index: 0, of: 1 } },
   });
   const { initContainers } = pod['spec'] as { initContainers: { name: string; resources?: object }[] };

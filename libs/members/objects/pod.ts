@@ -211,8 +211,12 @@ function passedOn({ pod }: Template): object {
   const { nodeSelector, tolerations, securityContext } = pod;
   const { topologySpreadConstraints, priorityClassName, imagePullSecrets } = pod;
   const fields = {
-    ...{ nodeSelector, tolerations, securityContext },
-    ...{ topologySpreadConstraints, priorityClassName, imagePullSecrets },
+    nodeSelector,
+    tolerations,
+    securityContext,
+    topologySpreadConstraints,
+    priorityClassName,
+    imagePullSecrets,
   };
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }

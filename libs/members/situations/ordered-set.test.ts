@@ -18,11 +18,19 @@ function beginning(claims: number[] = []): World {
     return claim ? [{ ...claimFact(rules, claim), phase: 'Bound' }] : [];
   });
   const resource: ResourceFact = {
-    ...{ uid: cluster.uid, resourceVersion: '1', createdAtMs: 0, deleting: false, orphaning: false },
+    uid: cluster.uid,
+    resourceVersion: '1',
+    createdAtMs: 0,
+    deleting: false,
+    orphaning: false,
     notes: { state: 'absent' },
   };
   const facts = {
-    ...{ namespace: cluster.namespace, name: cluster.name, resource, members: {}, nodes: {} },
+    namespace: cluster.namespace,
+    name: cluster.name,
+    resource,
+    members: {},
+    nodes: {},
     pods: { ok: true as const, value: [first] },
     claims: { ok: true as const, value: kept },
     services: { ok: true as const, value: [] },

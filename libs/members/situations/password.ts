@@ -34,7 +34,10 @@ export function mendPassword(world: World): Step[] {
     ownerReferences: [
       ownerReference(rules, cluster),
       ...claims.map((claim) => ({
-        ...{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', name: claim.name, uid: claim.uid },
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        name: claim.name,
+        uid: claim.uid,
       })),
     ],
   };

@@ -7,8 +7,15 @@ import { replacing } from './restore-in-place.ts';
 test('where only the pod is left that keeps the log, its node may be lost: what to do is said', () => {
   const pod = { name: 'orders-log', uid: 'p', ownerUid: cluster.uid, deleting: true };
   const world = {
-    ...{ rules, cluster, template: rules.template({ version: '1', pod: {} }), notes: null, services: [] },
-    ...{ resource: { replacement: { folder: 'in/it' } }, pods: [], claims: [], budgets: [] },
+    rules,
+    cluster,
+    template: rules.template({ version: '1', pod: {} }),
+    notes: null,
+    services: [],
+    resource: { replacement: { folder: 'in/it' } },
+    pods: [],
+    claims: [],
+    budgets: [],
     facts: { log: { ok: true, value: { pod } } },
   } as unknown as World;
   assert.match(replacing.decide(world)?.message ?? '', /kubectl -n default delete pod orders-log --force/);

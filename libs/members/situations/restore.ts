@@ -99,17 +99,24 @@ function createLoader(world: World, origin: Origin, receivers: number[], why: st
   const { rules, cluster, template, pods } = world;
   const tls = clientFiles(pods, template.tls?.clients?.own);
   const job: FillJob = {
-    ...{ ...sourceOf(origin), engine: rules.name },
+    ...sourceOf(origin),
+    engine: rules.name,
     hosts: receivers.map((number) => memberHost(cluster, number)),
     // Its text must not depend on the order of what was read.
     ...(tls && { tls: certificateFiles.parse(tls) }),
   };
   const name = loaderName(world);
   const object = jobPod({
-    ...{ image: origin.image, command: 'fill', job, place: origin, clusterName: cluster.name },
+    image: origin.image,
+    command: 'fill',
+    job,
+    place: origin,
+    clusterName: cluster.name,
     imagePullSecrets: template.pod.imagePullSecrets,
     metadata: {
-      ...{ name, namespace: cluster.namespace, labels: labelsOf(loaderKey(cluster)) },
+      name,
+      namespace: cluster.namespace,
+      labels: labelsOf(loaderKey(cluster)),
       ownerReferences: [ownerReference(rules, cluster)],
     },
   });

@@ -96,7 +96,9 @@ export function renew(
   if (by === 'pod') return { ...deletePod(pod, why, evidence), disruptive: true };
   const template = templateOf(world, pod);
   const args: ResizePod = {
-    ...{ name, uid, resources: template.pod.resources ?? {} },
+    name,
+    uid,
+    resources: template.pod.resources ?? {},
     notes: {
       madeFor: podMadeFor(template),
       madeWith: formatMadeWith(template, pod.madeWith?.ownVariables ?? 0),

@@ -19,17 +19,18 @@ export function ownKind<Spec extends z.ZodType>(own: OwnKind<Spec>): ResourceDef
   const { kind, plural, description, spec, counted = 'members' } = own;
   const noun = `${counted[0]?.toUpperCase()}${counted.slice(1)}`;
   return {
-    ...{
-      group: 'quorate.io',
-      version: 'v1alpha1',
-      kind,
-      plural,
-      singular: kind.toLowerCase(),
-      shortNames: [],
-    },
-    ...{ description, spec, status: memberStatus },
+    group: 'quorate.io',
+    version: 'v1alpha1',
+    kind,
+    plural,
+    singular: kind.toLowerCase(),
+    shortNames: [],
+    description,
+    spec,
+    status: memberStatus,
     printerColumns: memberColumns({
-      ...{ name: noun, jsonPath: `.spec.${counted}` },
+      name: noun,
+      jsonPath: `.spec.${counted}`,
       description: `${noun} wanted.`,
     }),
     ...(counted === 'members' && {

@@ -40,19 +40,27 @@ export const memberStatus = observedStatus(conditionTypes).extend({
 export const memberColumns = (wanted: Omit<PrinterColumn, 'type'>): PrinterColumn[] => [
   { ...wanted, type: 'integer' },
   {
-    ...{ name: 'Ready', type: 'integer', jsonPath: '.status.readyMembers' },
+    name: 'Ready',
+    type: 'integer',
+    jsonPath: '.status.readyMembers',
     description: 'Members that serve.',
   },
   {
-    ...{ name: 'Version', type: 'string', jsonPath: '.status.currentVersion' },
+    name: 'Version',
+    type: 'string',
+    jsonPath: '.status.currentVersion',
     description: 'The version that runs.',
   },
   {
-    ...{ name: 'Phase', type: 'string', jsonPath: '.status.phase' },
+    name: 'Phase',
+    type: 'string',
+    jsonPath: '.status.phase',
     description: 'Creating, Running or Failed.',
   },
   {
-    ...{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+    name: 'Age',
+    type: 'date',
+    jsonPath: '.metadata.creationTimestamp',
     description: 'Since when it exists.',
   },
 ];
@@ -128,7 +136,9 @@ export function statusOf(
     sentence: `${ready.length} of ${members} members are ready`,
     ready,
     unready: wantedNames(world).filter((name) => !ready.includes(name)),
-    ...{ wanted: members, present: pods.length, formed: notes?.formed ?? ready.length > 0 },
+    wanted: members,
+    present: pods.length,
+    formed: notes?.formed ?? ready.length > 0,
     currentVersion: older?.version ?? version,
     targetVersion: older && version,
     advice: 'They are changed one after another.',

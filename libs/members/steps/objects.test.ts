@@ -102,7 +102,9 @@ test('the notes are written although a status has come since, and not when anyth
   const kube = createMemoryKube();
   const type = resourceTypeOf(rules.resource);
   const seen = kube.put(type, {
-    ...{ apiVersion: 'test.quorate.io/v1', kind: type.kind, spec: { version: '1.0.0' } },
+    apiVersion: 'test.quorate.io/v1',
+    kind: type.kind,
+    spec: { version: '1.0.0' },
     metadata: { name: 'example', namespace: 'default' },
   });
   const { uid = '', resourceVersion = '' } = seen.metadata;

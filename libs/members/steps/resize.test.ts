@@ -16,7 +16,9 @@ const notes = { madeFor: 'for', madeWith: 'with' };
 async function resized(canResize: boolean) {
   const memory = createMemoryKube();
   const { metadata } = memory.put(resourceTypes.pod, {
-    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { namespace: 'default', name: 'a-1' } },
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { namespace: 'default', name: 'a-1' },
     spec: { containers: [{ name: 'sidecar' }, { name: rules.name, image: 'a' }] },
   });
   const kube: Kube = {

@@ -49,7 +49,9 @@ export const taken = (
   { name, uid, resourceVersion, group, madeFor, otherOwners }: ClaimFact,
   notes: Notes | undefined,
 ): TakeClaim => ({
-  ...{ name, uid, resourceVersion },
+  name,
+  uid,
+  resourceVersion,
   annotations: {
     ...outlivingAnnotations(rules, cluster, template, notes),
     ...(otherOwners && { [madeForAnnotation]: madeFor }),

@@ -78,7 +78,8 @@ export class Teller<Spec, Told extends Story<Spec>> {
     const { namespace, name } = key;
     const uid = `uid-of-the-resource-${this.passes}`;
     this.story.node.kube.put(type, {
-      ...{ apiVersion: `${type.group}/${type.version}`, kind: type.kind },
+      apiVersion: `${type.group}/${type.version}`,
+      kind: type.kind,
       metadata: { namespace, name, uid, annotations: { ...annotations } },
       spec: structuredClone(this.spec) as object,
     });

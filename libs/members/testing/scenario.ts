@@ -17,14 +17,17 @@ export function storyWith(engine: Engine, node: SimulatedNode, spec: object) {
   const type = resourceTypeOf(engine.resource);
   const apply = (uid: string, its: unknown) =>
     kube.put(type, {
-      ...{ apiVersion: `${type.group}/${type.version}`, kind: type.kind, spec: its },
+      apiVersion: `${type.group}/${type.version}`,
+      kind: type.kind,
+      spec: its,
       metadata: { namespace, name, uid, annotations: {} },
     });
   apply('uid-of-the-resource', spec);
   let skippedMs = 0;
 
   const story = {
-    ...{ engine, node },
+    engine,
+    node,
     pods: () => kube.kept(resourceTypes.pod),
     /** How each member speaks TLS, by what its pod says. */
     tls: (): (MemberTls | undefined)[] =>

@@ -22,7 +22,9 @@ export function usersChanged<Spec extends Asked>(spec: Spec, pick: number): Spec
 export function putSecrets(kube: MemoryKube): void {
   for (const name of names)
     kube.put(resourceTypes.secret, {
-      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { namespace: key.namespace, name } },
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { namespace: key.namespace, name },
       data: dataOf({ password: `of ${name}` }),
     });
 }

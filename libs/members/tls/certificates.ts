@@ -95,7 +95,10 @@ export const authoritySecretName = (cluster: string): string => `${cluster}-ca`;
 
 /** The certificate that Quorate makes, in the form of cert-manager. */
 export const ownCertificate = (cluster: string): CertificateFiles => ({
-  ...{ secret: `${cluster}-tls`, certificate: 'tls.crt', key: 'tls.key', authority: 'ca.crt' },
+  secret: `${cluster}-tls`,
+  certificate: 'tls.crt',
+  key: 'tls.key',
+  authority: 'ca.crt',
 });
 
 /**
@@ -171,7 +174,10 @@ export function certificateSteps(world: World): Step[] {
   const args: IssueCertificate = {
     authority: metadata(rules, cluster, authoritySecretName(cluster.name)),
     certificate: metadata(rules, cluster, secret),
-    ...{ names, nowMs, mayBegin: !isUsed, renewsAuthority },
+    names,
+    nowMs,
+    mayBegin: !isUsed,
+    renewsAuthority,
   };
   const step = { step: 'issueCertificate', subject: secret, why: `certificate ${secret}: ${why}`, args };
   // Where none can be made, nothing else may wait for it.
@@ -225,7 +231,8 @@ export function turnTls(world: World, isAsked: boolean, last: number, present: n
   const mode = least < goal ? least + 1 : most > goal ? most - 1 : goal;
   const before = pods.find(({ tls: has }) => has)?.tls;
   return {
-    ...{ mode, files },
+    mode,
+    files,
     trusts: certificate ? trustsOf(certificate) : ((before?.members ?? before?.clients)?.trusts ?? ''),
     fromMs: certificate ? certificate.own.fromMs : before?.fromMs,
     issuesFor: isAsked || mode > 0 || hasOwnCertificate(world) ? { domain: 'cluster.local' } : undefined,

@@ -54,8 +54,12 @@ function certificateBy(issuer: IssuerRef, world: World, name: string, names: str
     kind: resourceTypes.certificate.kind,
     metadata: metadata(world.rules, world.cluster, name),
     spec: {
-      ...{ secretName: name, issuerRef: issuer, commonName: name, usages: ['server auth', 'client auth'] },
-      ...{ dnsNames: names.filter((each) => !isAddress(each)), ipAddresses: names.filter(isAddress) },
+      secretName: name,
+      issuerRef: issuer,
+      commonName: name,
+      usages: ['server auth', 'client auth'],
+      dnsNames: names.filter((each) => !isAddress(each)),
+      ipAddresses: names.filter(isAddress),
       // Servers on Java read keys in no other form.
       privateKey: { encoding: 'PKCS8', rotationPolicy: 'Always' },
     },
@@ -80,8 +84,10 @@ export function issuerSteps(
   if ((issuer && issuance === 'unserved') || issuance === 'unread') return [];
   if (!isDeepStrictEqual(issuer, resource.issuer)) {
     const args: ChangeIssuer = {
-      ...{ certificate: metadata(rules, cluster, name), resource: { uid: resource.uid } },
-      ...{ before: own ? { name, uid: own.uid } : null, issuer: issuer ?? null },
+      certificate: metadata(rules, cluster, name),
+      resource: { uid: resource.uid },
+      before: own ? { name, uid: own.uid } : null,
+      issuer: issuer ?? null,
     };
     const now = issuer ? `${titleOf(issuer)} is to issue it` : 'cert-manager is not to issue it any more';
     const why = `certificate ${name}: ${now}`;

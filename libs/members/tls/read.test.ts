@@ -42,8 +42,12 @@ test('that of a deleted cluster of this name counts as gone, and a certificate w
   const { kube, secret, read } = worldWith(metadata(rules, { ...cluster, uid: 'before' }, 'example-ca'));
   assert.equal(await read('example-ca'), undefined);
   const args: IssueCertificate = {
-    ...{ authority: of('example-ca'), certificate: of('example-tls') },
-    ...{ names: ['localhost'], nowMs: Date.now(), mayBegin: true, renewsAuthority: false },
+    authority: of('example-ca'),
+    certificate: of('example-tls'),
+    names: ['localhost'],
+    nowMs: Date.now(),
+    mayBegin: true,
+    renewsAuthority: false,
   };
   const issue = () => issueCertificate(args, { key, kube, signal });
   assert.equal((await issue()).outcome, 'moved');
@@ -75,7 +79,9 @@ test('where there is no cert-manager, that is known; and what an issuer says of 
   const status = (message: string) => ({ conditions: [{ type: 'Ready', status: 'False', message }] });
   const put = (type: ResourceType, name: string, message: string) =>
     kube.put(type, {
-      ...{ apiVersion: 'cert-manager.io/v1', kind: type.kind, status: status(message) },
+      apiVersion: 'cert-manager.io/v1',
+      kind: type.kind,
+      status: status(message),
       metadata: { namespace: cluster.namespace, name },
     });
   put(resourceTypes.certificate, 'example-tls', 'Secret does not exist');

@@ -18,16 +18,22 @@ export interface Facts {
 export const says = new Map<string, string>();
 
 export const engine: Engine = {
-  ...{ name: 'test', version: 2, owned: [], steps: {}, observe: async () => ({}) },
+  name: 'test',
+  version: 2,
+  owned: [],
+  steps: {},
+  observe: async () => ({}),
   resource: {
-    ...{ group: 'test.quorate.io', version: 'v1', kind: 'Test', plural: 'tests', singular: 'test' },
-    ...{
-      shortNames: [],
-      description: 'A test.',
-      spec: z.object({}),
-      status: z.object({}),
-      printerColumns: [],
-    },
+    group: 'test.quorate.io',
+    version: 'v1',
+    kind: 'Test',
+    plural: 'tests',
+    singular: 'test',
+    shortNames: [],
+    description: 'A test.',
+    spec: z.object({}),
+    status: z.object({}),
+    printerColumns: [],
   },
   plan(_spec, facts, nowMs): Plan {
     const { dueAtMs = 0, everyMs = 10_000 } = facts as Facts;
@@ -57,10 +63,19 @@ export const calm = { a: 'leads', b: 'follows' };
 export function pass(facts: Facts, change: Partial<Decision> = {}): Decision {
   const given = { spec: {}, facts, nowMs: 1000 };
   return {
-    ...{ format: decisionFormat, id: '1', kube: 'local', key: 'test/default/x', worker: 'w', wokenBy: [] },
-    ...{ engine: { name: 'test', version: 2 }, traceId: 't', time: '2026-01-01T00:00:00.000Z', ...given },
-    ...{ resource: { uid: 'u', generation: 1, resourceVersion: '1' }, steps: [] },
-    ...{ durationMs: { observe: 1, plan: 1, act: 1 } },
+    format: decisionFormat,
+    id: '1',
+    kube: 'local',
+    key: 'test/default/x',
+    worker: 'w',
+    wokenBy: [],
+    engine: { name: 'test', version: 2 },
+    traceId: 't',
+    time: '2026-01-01T00:00:00.000Z',
+    ...given,
+    resource: { uid: 'u', generation: 1, resourceVersion: '1' },
+    steps: [],
+    durationMs: { observe: 1, plan: 1, act: 1 },
     plan: engine.plan({}, facts, given.nowMs) as NonNullable<Decision['plan']>,
     ...change,
   };

@@ -159,7 +159,9 @@ export class Container {
       this.#imageId = `sandbox://${(box.image.runs ?? 'host').replace(' ', '/')}`;
       this.#containerId = `sandbox://${pid}`;
       this.#joinable = {
-        ...{ pid, environment, workingDirectory: box.workingDirectory },
+        pid,
+        environment,
+        workingDirectory: box.workingDirectory,
         isMapped: isMapped(box.image, machine.rootless),
       };
       this.#become({ running: { startedAt } });

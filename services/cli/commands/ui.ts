@@ -99,7 +99,10 @@ async function showLive(place: Place, options: UiOptions, signal: AbortSignal): 
     foreseeThere: (id) => (id === place.kube ? release?.foresee : undefined),
     mayApply: options.allowApply === true,
     listening: (port) => announce(`http://127.0.0.1:${port}/#token=${token}`, options),
-    ...{ token, port: options.port, log, signal },
+    token,
+    port: options.port,
+    log,
+    signal,
   });
 }
 

@@ -64,7 +64,9 @@ async function usage(options: UsageOptions): Promise<void> {
   const holdings = await readHoldings(kube, databases, signal).finally(() => kube.close());
   const toMs = Date.now();
   const found = await accountAt(place, options.dir, holdings, {
-    ...{ fromMs: since?.getTime() ?? toMs - 24 * hourMs, toMs, isHourly: options.hourly === true },
+    fromMs: since?.getTime() ?? toMs - 24 * hourMs,
+    toMs,
+    isHourly: options.hourly === true,
     nameOf(key) {
       const [, its] = key.split('/');
       if (namespace !== undefined && its !== namespace) return undefined;

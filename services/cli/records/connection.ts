@@ -32,7 +32,10 @@ export async function withBus<Result>(
   const inTime = AbortSignal.any([signal, AbortSignal.timeout(connectTimeoutMs)]);
   const bus = await connectBus({
     ...access,
-    ...{ name: 'quorate command line', streams: 'as they are', log, signal: inTime },
+    name: 'quorate command line',
+    streams: 'as they are',
+    log,
+    signal: inTime,
   });
   try {
     return await work(bus);

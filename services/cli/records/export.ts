@@ -18,8 +18,11 @@ export async function exportRecords(path: string, about: Exported, records: Reco
   const entries = inOrder(since === undefined ? records : from(since, records));
   const iso = (date: Date | undefined) => date?.toISOString() ?? null;
   const header = {
-    ...{ kube, keys: [formatKey(key)] },
-    ...{ since: iso(since), until: until.toISOString(), keptSince: iso(kept) },
+    kube,
+    keys: [formatKey(key)],
+    since: iso(since),
+    until: until.toISOString(),
+    keptSince: iso(kept),
   };
   await writeRecording(path, header, entries);
   const say = path === '-' ? console.error : console.log;

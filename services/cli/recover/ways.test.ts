@@ -7,16 +7,21 @@ import { lossOf, waysOut } from './ways.ts';
 
 const now = new Date('2026-12-18T09:00:00Z');
 const resource = {
-  ...{ apiVersion: 'etcd.database.coreos.com/v1beta2', kind: 'EtcdCluster' },
+  apiVersion: 'etcd.database.coreos.com/v1beta2',
+  kind: 'EtcdCluster',
   metadata: { name: 'orders', namespace: 'shop' },
   status: { conditions: [{ type: 'Available', status: 'False', message: 'no quorum' }] },
 } as KubeObject;
 const pod = (name: string, phase: string): KubeObject => ({
-  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { 'quorate.io/member': '1' } } },
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, labels: { 'quorate.io/member': '1' } },
   status: { phase },
 });
 const backup = (name: string, cluster: string, completedAt?: string): KubeObject => ({
-  ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Backup', metadata: { name } },
+  apiVersion: 'quorate.io/v1alpha1',
+  kind: 'Backup',
+  metadata: { name },
   spec: { cluster: { kind: 'EtcdCluster', name: cluster } },
   status: completedAt ? { state: 'Complete', completedAt, size: '1 KiB' } : { state: 'Failed' },
 });
@@ -25,7 +30,9 @@ const waysWith = (engine: string) => {
   const found = engineOf(engine);
   assert.ok(found);
   return waysOut({
-    ...{ engine: found, resource, now },
+    engine: found,
+    resource,
+    now,
     pods: [pod('orders-1', 'Failed'), pod('orders-2', 'Running')],
     backups: [
       backup('old', 'orders', '2026-12-16T09:00:00Z'),

@@ -116,7 +116,8 @@ const restore = (lost: Lost, name: string, backup: string): KubeObject =>
   request(lost, restoreType, name, { backup, cluster: { name: lost.resource.metadata.name, replace: true } });
 
 const request = ({ resource }: Lost, type: typeof backupType, name: string, spec: object): KubeObject => ({
-  ...{ apiVersion: apiVersionOf(type), kind: type.kind },
+  apiVersion: apiVersionOf(type),
+  kind: type.kind,
   metadata: { name, namespace: resource.metadata.namespace ?? 'default' },
   spec,
 });

@@ -8,7 +8,9 @@ test("a pod with Quorate's label in another namespace is not taken for Quorate, 
   const kube = createMemoryKube();
   const put = (namespace: string) =>
     kube.put(resourceTypes.pod, {
-      ...{ apiVersion: 'v1', kind: 'Pod', status: { phase: 'Running' } },
+      apiVersion: 'v1',
+      kind: 'Pod',
+      status: { phase: 'Running' },
       metadata: { namespace, name: 'operator', labels: { 'app.kubernetes.io/name': 'quorate' } },
       spec: { containers: [{ name: 'operator', env: [{ name: 'REDIS_URL', value: namespace }] }] },
     });

@@ -8,16 +8,19 @@ import { findAt, type Result, replayAll } from './results.ts';
 function result(id: string, second: number, change: { version?: number } = {}): Result {
   const { version = 3 } = change;
   const decision = readDecision({
-    ...{
-      format: 1,
-      id,
-      kube: 'local',
-      key: 'etcd/default/a',
-      engine: { name: 'etcd', version },
-      worker: 'worker-1',
-    },
-    ...{ wokenBy: ['u/1/added'], traceId: 't', time: `2026-01-01T00:00:0${second}.000Z`, nowMs: 1 },
-    ...{ spec: { size: 3 }, facts: { pods: ['a-1'] }, durationMs: { observe: 0, plan: 0, act: 0 } },
+    format: 1,
+    id,
+    kube: 'local',
+    key: 'etcd/default/a',
+    engine: { name: 'etcd', version },
+    worker: 'worker-1',
+    wokenBy: ['u/1/added'],
+    traceId: 't',
+    time: `2026-01-01T00:00:0${second}.000Z`,
+    nowMs: 1,
+    spec: { size: 3 },
+    facts: { pods: ['a-1'] },
+    durationMs: { observe: 0, plan: 0, act: 0 },
     plan: { reason: 'ScaleOut', message: '2 of 3 members', steps: [] },
     steps: [
       { step: 'addMember', why: 'member a-3: added', outcome: 'moved', detail: 'no quorum', durationMs: 1 },

@@ -87,7 +87,8 @@ function checkoutFolders(repository: string): Record<string, string> {
 const imageOf = ({ image, scripts, user }: Servers, version: string, root: string): [string, Image] => [
   `${image}:${version}`,
   {
-    ...{ root, programs: Object.fromEntries(scripts.map((file) => [basename(file), file])) },
+    root,
+    programs: Object.fromEntries(scripts.map((file) => [basename(file), file])),
     ...(user !== undefined && { user }),
   },
 ];

@@ -7,7 +7,9 @@ import { cellsOf, gapLine } from './lines.ts';
 
 const key = 'app/shop/a';
 const sampleAt = (hours: number, cpuAsked: number, lacks: UsageSample['lacks'] = {}): UsageSample => ({
-  ...{ atMs: hours * hourMs, everyMs: hourMs / 2, lacks },
+  atMs: hours * hourMs,
+  everyMs: hourMs / 2,
+  lacks,
   clusters: {
     [key]: amountsOf({ cpuAsked, cpuUsed: lacks.pods ? 0 : 1, storageAsked: 2 ** 31, storageUsed: 2 ** 30 }),
   },

@@ -75,8 +75,11 @@ function changeLook(record: Extract<RecordingEntry, { event: unknown }>): Pick<M
 }
 
 const stepTones: Record<StepRecord['outcome'], Tone> = {
-  ...{ done: 'good', failed: 'bad', moved: 'idle' },
-  ...{ nothing: 'idle', skipped: 'idle' },
+  done: 'good',
+  failed: 'bad',
+  moved: 'idle',
+  nothing: 'idle',
+  skipped: 'idle',
 };
 
 function passTone({ error, plan, approval, steps }: Decision): Tone {

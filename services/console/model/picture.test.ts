@@ -79,8 +79,10 @@ test('postgres: a replica follows whom it names, and is cut off while it does no
     d: { ok: false, error: 'silent' },
   };
   assert.deepEqual(engineOf('postgres')?.ties?.({ pods: { ok: true, value: [] }, members }), {
-    ...{ a: {}, b: { follows: 'a', lag: 'behind', behind } },
-    ...{ c: { follows: 'a', lag: 'cut off' }, d: {} },
+    a: {},
+    b: { follows: 'a', lag: 'behind', behind },
+    c: { follows: 'a', lag: 'cut off' },
+    d: {},
   });
 });
 

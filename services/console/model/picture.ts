@@ -57,14 +57,21 @@ export function pictureOf(
     need: needOf(resource),
     members: members.map((member) => ({ ...member, ...ties[member.name] })),
     margin: facts === undefined ? undefined : planner?.margin?.(facts),
-    ...{ version, conditions, blocked, ...(lastPass && { lastPass }) },
+    version,
+    conditions,
+    blocked,
+    ...(lastPass && { lastPass }),
   };
 }
 
 /** Where there is no cluster. */
 export const gonePicture: Picture = {
   need: { tone: 'idle', word: 'Not there', message: 'there is no resource of this name' },
-  ...{ version: '', members: [], margin: undefined, conditions: [], blocked: undefined },
+  version: '',
+  members: [],
+  margin: undefined,
+  conditions: [],
+  blocked: undefined,
 };
 
 export const backupConditions = ['BackedUp', 'BackedUpContinuously', 'RestoreProven'];

@@ -14,8 +14,15 @@ export async function buildPage(): Promise<{ html: string; sources: string[] }> 
     // The same with the project's tsconfig.json, and in Docker without.
     tsconfigRaw: {},
     entryPoints: [join(folder, 'main.tsx')],
-    ...{ bundle: true, minify: true, write: false, outdir: 'page', format: 'esm', jsx: 'automatic' },
-    ...{ target: 'es2022', legalComments: 'eof', logLevel: 'error' },
+    bundle: true,
+    minify: true,
+    write: false,
+    outdir: 'page',
+    format: 'esm',
+    jsx: 'automatic',
+    target: 'es2022',
+    legalComments: 'eof',
+    logLevel: 'error',
     alias: { 'node:crypto': node, 'node:util': node, 'node:zlib': node },
     define: { 'process.env.NODE_ENV': '"production"', QUORATE_VERSION: JSON.stringify(version) },
   });

@@ -61,7 +61,12 @@ export async function runConsole(options: ConsoleOptions): Promise<void> {
   };
   const follow = () =>
     serveKubes({
-      ...{ home, namespace: kubesNamespace, present, serve: fleet.follow, log, signal },
+      home,
+      namespace: kubesNamespace,
+      present,
+      serve: fleet.follow,
+      log,
+      signal,
       connect(registration) {
         kubeconfigs.set(registration.id, registration.kubeconfig);
         return connectKube({ ...registration, namespaces });

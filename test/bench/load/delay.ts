@@ -53,7 +53,11 @@ export async function measureDelays(
   const stop = new AbortController();
   const log = createLog('bench');
   const bus = await connectBus({
-    ...{ url: natsUrl, name: 'bench', streams: 'as they are', log, signal: stop.signal },
+    url: natsUrl,
+    name: 'bench',
+    streams: 'as they are',
+    log,
+    signal: stop.signal,
   });
   const stamped = new Map<string, number>();
   const areStored = async () => {
@@ -70,7 +74,9 @@ export async function measureDelays(
   const overMs = performance.now() + lastRecordsMs;
   for (let from = since; delays.size < ours.size && performance.now() < overMs; await sleep(500)) {
     for await (const { payload, time: stored } of bus.read({
-      ...{ stream: 'decisions', since: from, signal: stop.signal },
+      stream: 'decisions',
+      since: from,
+      signal: stop.signal,
     })) {
       from = stored;
       const { wokenBy, time } = JSON.parse(payload) as { wokenBy: string[]; time: string };

@@ -85,7 +85,13 @@ export async function measureRound(
   const idleRequests = await measureIdleRequests(stand, { clusters: count, overMs: idleMs });
   const pids = stand.workers().map(({ pid }) => pid);
   return {
-    ...{ clusters: count, workers, passesPerSecond, waitingPassesPerSecond, delays, cpuMs, idleRequests },
+    clusters: count,
+    workers,
+    passesPerSecond,
+    waitingPassesPerSecond,
+    delays,
+    cpuMs,
+    idleRequests,
     memory: memoryOf(stand),
     connections: {
       redis: connectionsTo(stand.redisUrl, pids),

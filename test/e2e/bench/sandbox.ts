@@ -66,6 +66,9 @@ function withDefaults(images: Images): Images {
 
 /** How to reach a Quorate of this machine from anywhere on it. */
 export const benchOf = ({ kubeconfigPath, natsUrl, redisUrl, processes }: Stack): SandboxBench => ({
-  ...{ kubernetes: 'sandbox', kubeconfig: kubeconfigPath, natsUrl, redisUrl },
+  kubernetes: 'sandbox',
+  kubeconfig: kubeconfigPath,
+  natsUrl,
+  redisUrl,
   processes: processes.map(({ name, logPath }) => ({ name, logPath })),
 });

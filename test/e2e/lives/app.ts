@@ -46,8 +46,11 @@ export const appLife: Life = {
 
 function connectServer(endpoint: string, { timeoutMs }: { timeoutMs: number }): Store {
   const redis = new Redis(`redis://${endpoint}`, {
-    ...{ lazyConnect: true, connectTimeout: timeoutMs, commandTimeout: timeoutMs },
-    ...{ retryStrategy: () => null, maxRetriesPerRequest: 0 },
+    lazyConnect: true,
+    connectTimeout: timeoutMs,
+    commandTimeout: timeoutMs,
+    retryStrategy: () => null,
+    maxRetriesPerRequest: 0,
   });
   // Each call tells its own failure.
   redis.on('error', () => undefined);

@@ -22,7 +22,9 @@ import { addressesOf, type Living, uidsOf } from './living.ts';
 const [older = '', newer = ''] = Object.keys(servers.downloads?.lists ?? {});
 
 const secretWith = (name: string, password: string): KubeObject => ({
-  ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name } },
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name },
   stringData: { password },
 });
 
@@ -44,9 +46,12 @@ export const cassandraLife: Life = {
   engine: 'cassandra',
   needs: [secretWith(secret, password), secretWith(ofReports, 'of reports')],
   spec: {
-    ...{ version: older, members: 3, storage: { size: '1Gi' } },
+    version: older,
+    members: 3,
+    storage: { size: '1Gi' },
     racks: ['a', 'b', 'c'].map((name) => ({ name })),
-    ...{ password: { secret }, users: [{ name: 'reports', secret: ofReports }] },
+    password: { secret },
+    users: [{ name: 'reports', secret: ofReports }],
     pod: {
       env: [...canaryEnvironment, { name: 'JVM_EXTRA_OPTS', value: quickStart.join(' ') }],
       resources: { limits: { memory: '1Gi', cpu: '3' }, requests: cpuShare },
@@ -186,7 +191,9 @@ function connectMember(
     const { signal } = end;
     const session = await inTime(
       openSession(hostname, Number(port), {
-        ...{ signal, tls, consistency: 'quorum' as const },
+        signal,
+        tls,
+        consistency: 'quorum' as const,
         user: { name: 'app', password },
       }),
     );

@@ -114,7 +114,9 @@ export async function isDrilled({ seen: { stage, watched }, name, until }: Livin
   const { backup, claim } = backupNames(name);
   const drill = `${name}-drill`;
   await stage.apply({
-    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Restore', metadata: { name: drill } },
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Restore',
+    metadata: { name: drill },
     spec: { backup, cluster: { name: drill }, drill: true },
   });
   const proof = () => conditionOf(watched.resource(name), 'RestoreProven');
@@ -131,7 +133,9 @@ async function isNotReplaced(
 ): Promise<void> {
   const name = `${again}-replaced`;
   await stage.apply({
-    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Restore', metadata: { name } },
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Restore',
+    metadata: { name },
     spec: { backup, cluster: { name: again, replace: true } },
   });
   const reason = async () => conditionOf(await stage.get('restores.quorate.io', name), 'Complete')?.reason;
@@ -148,7 +152,9 @@ async function isReplaced(
   const claims = uidsOf(watched.claims(again));
   const name = `${again}-replaced`;
   await stage.apply({
-    ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Restore', metadata: { name } },
+    apiVersion: 'quorate.io/v1alpha1',
+    kind: 'Restore',
+    metadata: { name },
     spec: { backup, cluster: { name: again, replace: true } },
   });
   await untilComplete({ seen, until }, 'Restore', name);

@@ -38,7 +38,8 @@ const streamed = { name: 'stream', partitions: 3 };
 
 /** What lets many members run on one machine. */
 export const small = {
-  ...{ version: older, storage: { size: '1Gi' } },
+  version: older,
+  storage: { size: '1Gi' },
   // Its default takes 128 MB in one piece.
   config: { 'log.cleaner.dedupe.buffer.size': 4_194_304 },
   pod: {
@@ -53,18 +54,22 @@ export const kafkaLife: Life = {
   engine: 'kafka',
   needs: [
     {
-      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: secret } },
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: secret },
       stringData: { password: writer.password },
     },
   ],
   spec: {
-    ...{ ...small, members: 3 },
+    ...small,
+    members: 3,
     topics: [{ name: 'orders', partitions: 2, config: { 'retention.ms': 3_600_000 } }, streamed],
   },
   members: 3,
   growth: {
     spec: { members: 5, topics: [{ name: 'orders', partitions: 5 }, streamed] },
-    ...{ members: 5, back: { members: 3 } },
+    members: 5,
+    back: { members: 3 },
   },
   copy: { spec: { members: 2 }, members: 2 },
   upgrade: { spec: { version: newer }, version: newer },
@@ -184,7 +189,8 @@ async function sendsOutside({ seen, name, pods, until, trusted }: Living): Promi
 
 async function brokersAt(host: string, tls: TrustedName | undefined): Promise<string[]> {
   const connection = await openConnection(host, externalPort, {
-    ...{ connectTimeout: 5000, requestTimeout: 5000 },
+    connectTimeout: 5000,
+    requestTimeout: 5000,
     ...tlsOptions(tls && { ...tls, name: 'kafka.example' }),
     sasl,
   });
@@ -221,7 +227,8 @@ function connectMember(
   const host = endpoint.replace(/:\d+$/, '');
   const port = tls ? usersPort : ports.client;
   const connection = new Connection('life', {
-    ...{ connectTimeout: timeoutMs, requestTimeout: timeoutMs },
+    connectTimeout: timeoutMs,
+    requestTimeout: timeoutMs,
     ...tlsOptions(tls),
     ...(tls && { sasl }),
   });

@@ -92,17 +92,15 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
   };
 
   return {
-    ...{
-      seen,
-      name,
-      life,
-      kind: `${plural}.${group}`,
-      resource,
-      pods,
-      pod,
-      until: untilTrue,
-      servesAll,
-    },
+    seen,
+    name,
+    life,
+    kind: `${plural}.${group}`,
+    resource,
+    pods,
+    pod,
+    until: untilTrue,
+    servesAll,
     writers,
     /** The longest pause of writes since the last call, as a line for the report. */
     takePause(): string {
@@ -119,7 +117,9 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
     claims: () => watched.claims(name),
     apply: (spec: object) =>
       stage.apply({
-        ...{ apiVersion: `${group}/${version}`, kind, metadata: { name } },
+        apiVersion: `${group}/${version}`,
+        kind,
+        metadata: { name },
         spec,
       }),
     patch: (spec: object) =>

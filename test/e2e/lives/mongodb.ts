@@ -15,14 +15,19 @@ export const mongodbLife: Life = {
   engine: 'mongodb',
   needs: [
     {
-      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: secret } },
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: secret },
       stringData: { password },
     },
   ],
   spec: {
-    ...{ version: older, members: 3, password: { secret } },
+    version: older,
+    members: 3,
+    password: { secret },
     config: { storage: { wiredTiger: { engineConfig: { cacheSizeGB: 0.25 } } } },
-    ...{ storage: { size: '1Gi' }, pod: { env: canaryEnvironment } },
+    storage: { size: '1Gi' },
+    pod: { env: canaryEnvironment },
   },
   members: 3,
   growth: { spec: { members: 4 }, members: 4, back: { members: 3 } },
@@ -62,9 +67,14 @@ const clientOf = (
   { timeoutMs, tls }: Coming,
 ) =>
   new MongoClient(`mongodb://${endpoint}`, {
-    ...{ directConnection: true, auth, authSource: 'app' },
-    ...{ serverSelectionTimeoutMS: timeoutMs, connectTimeoutMS: timeoutMs, socketTimeoutMS: timeoutMs },
-    ...{ retryWrites: false, readConcern: { level: 'majority' } },
+    directConnection: true,
+    auth,
+    authSource: 'app',
+    serverSelectionTimeoutMS: timeoutMs,
+    connectTimeoutMS: timeoutMs,
+    socketTimeoutMS: timeoutMs,
+    retryWrites: false,
+    readConcern: { level: 'majority' },
     ...tlsOptions(tls),
   });
 

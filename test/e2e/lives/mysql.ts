@@ -19,12 +19,15 @@ innodb_buffer_pool_size=32M
 export const mysqlLife: Life = {
   engine: 'mysql',
   needs: [
-    { ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name } }, stringData: { password } },
-    { ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }, data: { 'my.cnf': settings } },
+    { apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData: { password } },
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { 'my.cnf': settings } },
   ],
   spec: {
-    ...{ version: older, members: 3, rootPasswordSecret: { name }, config: { name } },
-    ...{ volumeClaimTemplate: { spec: { resources: { requests: { storage: '1Gi' } } } } },
+    version: older,
+    members: 3,
+    rootPasswordSecret: { name },
+    config: { name },
+    volumeClaimTemplate: { spec: { resources: { requests: { storage: '1Gi' } } } },
     pod: { env: canaryEnvironment },
   },
   members: 3,
@@ -87,7 +90,11 @@ export async function onPrimary<Result>(
 function connectAs(endpoint: string, user: string, own: string, connectTimeout: number): Promise<Connection> {
   const [host = '', port] = endpoint.split(':');
   return createConnection({
-    ...{ host, port: Number(port), user, password: own, connectTimeout },
+    host,
+    port: Number(port),
+    user,
+    password: own,
+    connectTimeout,
     ssl: { rejectUnauthorized: false },
   });
 }

@@ -21,13 +21,18 @@ export const postgresLife: Life = {
   engine: 'postgres',
   needs: [
     {
-      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: secret } },
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: secret },
       stringData: { password },
     },
   ],
   spec: {
-    ...{ version: older, members: 3, password: { secret } },
-    ...{ storage: { size: '1Gi' }, pod: { env: canaryEnvironment } },
+    version: older,
+    members: 3,
+    password: { secret },
+    storage: { size: '1Gi' },
+    pod: { env: canaryEnvironment },
   },
   members: 3,
   services: () => 4,
@@ -79,7 +84,11 @@ async function certificateAt(endpoint: string, authority: string): Promise<strin
     return undefined;
   };
   const client = new Client({
-    ...{ host, port: Number(port), user: 'app', database: 'app', password },
+    host,
+    port: Number(port),
+    user: 'app',
+    database: 'app',
+    password,
     ssl: { ca: authority, checkServerIdentity },
   });
   client.on('error', () => undefined);
@@ -96,8 +105,14 @@ export function connectServer(endpoint: string, { timeoutMs, tls }: Coming): Sto
   const [host = '', port] = endpoint.split(':');
   const socket = new Socket();
   const client = new Client({
-    ...{ host, port: Number(port), user: 'app', database: 'app', password, stream: () => socket },
-    ...{ connectionTimeoutMillis: timeoutMs, query_timeout: timeoutMs },
+    host,
+    port: Number(port),
+    user: 'app',
+    database: 'app',
+    password,
+    stream: () => socket,
+    connectionTimeoutMillis: timeoutMs,
+    query_timeout: timeoutMs,
     ...tlsOptions(tls),
   });
   // Each call tells its own failure.

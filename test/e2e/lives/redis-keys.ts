@@ -13,11 +13,13 @@ export interface Coming {
 
 /** Where a client that comes so finds the server whose port for others is known. */
 export const serverAt = (endpoint: string, { tls }: Coming): { host: string; port: number } => ({
-  ...{ host: endpoint.replace(/:\d+$/, ''), port: portFor(tls !== undefined) },
+  host: endpoint.replace(/:\d+$/, ''),
+  port: portFor(tls !== undefined),
 });
 
 export const optionsFor = ({ timeoutMs, tls, password }: Coming) => ({
-  ...{ connectTimeout: timeoutMs, commandTimeout: timeoutMs },
+  connectTimeout: timeoutMs,
+  commandTimeout: timeoutMs,
   ...(tls && { tls: tlsOptions(tls) }),
   ...(password !== undefined && { password }),
 });
@@ -29,8 +31,10 @@ export async function askServer(
   ...[command, ...args]: [string, ...string[]]
 ): Promise<unknown> {
   const server = new Redis({
-    ...{ ...serverAt(endpoint, coming), ...optionsFor(coming) },
-    ...{ lazyConnect: true, retryStrategy: () => null },
+    ...serverAt(endpoint, coming),
+    ...optionsFor(coming),
+    lazyConnect: true,
+    retryStrategy: () => null,
   });
   const refused = new Promise((_resolve, reject) => server.on('error', reject));
   try {

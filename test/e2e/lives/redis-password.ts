@@ -17,7 +17,9 @@ export async function changesPassword(living: Living, tell: (password: string) =
   for (const turn of ['first', 'second']) {
     const [secret, password] = [`${name}-${turn}`, `the ${turn} one`];
     await seen.stage.apply({
-      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: secret } },
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: secret },
       stringData: { password },
     });
     await patch({ password: { secret } });

@@ -22,7 +22,10 @@ function connectServer(endpoint: string, coming: Coming): Store {
   const { timeoutMs } = coming;
   const { host, port } = serverAt(endpoint, coming);
   const redis = new Redis({
-    ...{ host, port, lazyConnect: true, retryStrategy: () => null },
+    host,
+    port,
+    lazyConnect: true,
+    retryStrategy: () => null,
     ...optionsFor(coming),
   });
   // Each call tells its own failure.

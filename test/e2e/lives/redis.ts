@@ -22,8 +22,12 @@ let password: string | undefined;
 export const redisLife: Life = {
   engine: 'redis',
   spec: {
-    ...{ version: older, shards: 3, replicas: 1 },
-    ...{ storage: { size: '1Gi' }, pod: { env: canaryEnvironment }, config: { appendfsync: 'always' } },
+    version: older,
+    shards: 3,
+    replicas: 1,
+    storage: { size: '1Gi' },
+    pod: { env: canaryEnvironment },
+    config: { appendfsync: 'always' },
   },
   members: 6,
   growth: { spec: { shards: 4 }, members: 8, back: { shards: 3 } },
@@ -75,7 +79,8 @@ function connectCluster(endpoint: string, coming: Coming): Store {
   const { timeoutMs } = coming;
   const addresses = new Map<string, string>();
   const cluster = new Cluster([serverAt(endpoint, coming)], {
-    ...{ lazyConnect: true, clusterRetryStrategy: () => null },
+    lazyConnect: true,
+    clusterRetryStrategy: () => null,
     redisOptions: optionsFor(coming),
     // Nodes that speak TLS send clients to their names, which lead nowhere from here.
     natMap(node) {

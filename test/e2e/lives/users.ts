@@ -16,7 +16,9 @@ export async function hasUsers(living: Living): Promise<void> {
   const secret = `${name}-reports`;
   const set = (password: string) =>
     seen.stage.apply({
-      ...{ apiVersion: 'v1', kind: 'Secret', metadata: { name: secret } },
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: secret },
       stringData: { password },
     });
   /** Whether it can change what is in its database. */

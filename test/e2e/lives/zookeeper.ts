@@ -18,7 +18,9 @@ const [older = '', newer = ''] = Object.keys(servers.downloads?.lists ?? {});
 export const zookeeperLife: Life = {
   engine: 'zookeeper',
   spec: {
-    ...{ version: older, members: 3, storage: { size: '1Gi' } },
+    version: older,
+    members: 3,
+    storage: { size: '1Gi' },
     pod: {
       env: [
         ...canaryEnvironment,

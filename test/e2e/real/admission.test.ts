@@ -87,7 +87,8 @@ test('a webhook that refuses: its own words are told', async (t) => {
   t.after(takeGuardAway);
   const authority = await createAuthority('guard', yearFrom(new Date()));
   const { certificate, key } = await authority.issue({
-    ...{ commonName: 'guard', usages: ['server'] },
+    commonName: 'guard',
+    usages: ['server'],
     names: [`guard.${namespace}.svc`],
   });
   await stage.apply(secretOf({ certificate, key }));

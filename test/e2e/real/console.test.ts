@@ -44,7 +44,9 @@ async function tokenWith(name: string, rules: object[]): Promise<string> {
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
     { apiVersion: `${apiGroup}/v1`, kind: 'Role', metadata, rules },
     {
-      ...{ apiVersion: `${apiGroup}/v1`, kind: 'RoleBinding', metadata },
+      apiVersion: `${apiGroup}/v1`,
+      kind: 'RoleBinding',
+      metadata,
       roleRef: { apiGroup, kind: 'Role', name },
       subjects: [{ kind: 'ServiceAccount', name, namespace }],
     },
@@ -83,8 +85,10 @@ test('each user is shown the clusters that Kubernetes lets them list, and applie
     tokenWith('guest', [rule('quorate.io', ['redises'], reading), rule('', ['pods'], ['list'])]),
     // It needs no members to be listed.
     stage.apply({
-      ...{ apiVersion: 'quorate.io/v1alpha1', kind: 'Redis' },
-      ...{ metadata: { name: 'carts' }, spec: { paused: true } },
+      apiVersion: 'quorate.io/v1alpha1',
+      kind: 'Redis',
+      metadata: { name: 'carts' },
+      spec: { paused: true },
     }),
     turnConsole(true),
   ]);
@@ -101,7 +105,9 @@ test('each user is shown the clusters that Kubernetes lets them list, and applie
 
   const ask = (token: string, name: string, body: object = {}) =>
     fetch(`http://${host}/api/${name}`, {
-      ...{ method: 'POST', headers: { authorization: `Bearer ${token}` }, body: JSON.stringify(body) },
+      method: 'POST',
+      headers: { authorization: `Bearer ${token}` },
+      body: JSON.stringify(body),
       signal: AbortSignal.timeout(20_000),
     });
   /** The whole answer, or the first line of a stream. */

@@ -28,8 +28,13 @@ async function createClass(t: TestContext, allowVolumeExpansion: boolean): Promi
     (await stage.list('storageclasses')).find(isDefault) ?? assert.fail('there is no default storage class');
   const name = `${stage.namespace}-${allowVolumeExpansion ? 'growing' : 'fixed'}`;
   await stage.feed('create', {
-    ...{ apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name } },
-    ...{ provisioner, parameters, volumeBindingMode, allowVolumeExpansion },
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name },
+    provisioner,
+    parameters,
+    volumeBindingMode,
+    allowVolumeExpansion,
   });
   t.after(() => stage.kubectl('delete', 'storageclass', name));
   return name;

@@ -44,7 +44,10 @@ export const dormantRights: readonly DormantRight[] = [
     { resource: 'nodes', verb: 'list', reason: 'Only where a pod with a local volume is unschedulable.' },
   ].map((right) => ({ ...worker, apiGroup: '', ...right })),
   ...['create', 'patch'].map((verb) => ({
-    ...{ ...worker, apiGroup: '', resource: 'secrets', verb },
+    ...worker,
+    apiGroup: '',
+    resource: 'secrets',
+    verb,
     reason: 'Only where a cluster asks for a password, or for another one.',
   })),
   ...['presets', 'upgrades'].flatMap((resource) =>

@@ -45,7 +45,10 @@ export const release = action(
       ),
     );
     struck.push({
-      ...{ scenario, number, write, how: 'stopped' },
+      scenario,
+      number,
+      write,
+      how: 'stopped',
       answer: answer.is === 'answered' ? answer.answer : '',
     });
   },

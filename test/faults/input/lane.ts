@@ -80,7 +80,9 @@ export async function openLane(
         const notes = isOfAnnotations ? old[notesAnnotation] : present[notesAnnotation];
         const annotations = { ...old, ...(notes !== undefined && { [notesAnnotation]: notes }) };
         const restored = {
-          ...{ apiVersion: before.apiVersion, kind: before.kind, spec: before['spec'] },
+          apiVersion: before.apiVersion,
+          kind: before.kind,
+          spec: before['spec'],
           metadata: { name: known, resourceVersion, labels, annotations },
         };
         const sent = { method: 'PUT', contentType: 'application/json', body: JSON.stringify(restored) };

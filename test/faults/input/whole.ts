@@ -13,7 +13,9 @@ export function runInput(seed: number): { isWell: boolean; section: string[] } {
   try {
     const env = {
       ...process.env,
-      ...{ FAULTS_CASES: String(wholeCount), FAULTS_SEED: String(seed), FAULTS_REPORT: reportPath },
+      FAULTS_CASES: String(wholeCount),
+      FAULTS_SEED: String(seed),
+      FAULTS_REPORT: reportPath,
     };
     const args = ['--test', '--test-timeout=1800000', 'test/faults/input/input.test.ts'];
     const { status } = spawnSync(process.execPath, args, { stdio: 'inherit', env });

@@ -61,7 +61,13 @@ export async function runCase(
     const watched = watch(stage);
     ends.push(watched.stop);
     const scene: Scene = {
-      ...{ lane, stage, watched, subjects, ...known, isUndisturbed, struck },
+      lane,
+      stage,
+      watched,
+      subjects,
+      ...known,
+      isUndisturbed,
+      struck,
       random: createRandom(seed, name),
       afterwards: (mend) => ends.push(mend),
       remark: (line) => remarks.push(line),
@@ -90,7 +96,12 @@ export async function runCase(
     0,
   );
   return {
-    ...{ name, plan, durationMs: performance.now() - startedMs, struck, remarks, acknowledged },
+    name,
+    plan,
+    durationMs: performance.now() - startedMs,
+    struck,
+    remarks,
+    acknowledged,
     ...(failures.length > 0 && { failure: failures.join('\n') }),
   };
 }
@@ -116,9 +127,12 @@ async function openStage(lane: Lane, ends: (() => Promise<void>)[]): Promise<Sta
   await copyKubeconfig(outside, namespace, path);
   const bench = benchOf(stack);
   return stageAt({
-    ...{ bench, namespace, kubectl: createKubectl(program, path) },
+    bench,
+    namespace,
+    kubectl: createKubectl(program, path),
     exampleFile: 'deploy/examples/etcd-cluster.yaml',
-    ...{ operator: machineOperator(bench), node: sandboxNode },
+    operator: machineOperator(bench),
+    node: sandboxNode,
     end: async () => {},
   });
 }

@@ -53,7 +53,9 @@ export async function startLane(programs: ProgramPaths): Promise<Lane> {
     const environment = { ...inherited, ...timing, QUORATE_DIGEST_KEY: 'of no secret at all' };
     const ended: string[] = [];
     const stack = await startStack({
-      ...{ dir: join(dir, 'run'), programs, environment },
+      dir: join(dir, 'run'),
+      programs,
+      environment,
       images: await everyImage([servers]),
       services: ['watcher', 'observer'],
       report: (line) => ended.push(line),
@@ -71,7 +73,8 @@ export async function startLane(programs: ProgramPaths): Promise<Lane> {
           name,
           environment: {
             ...environment,
-            ...{ KUBECONFIG: kubeconfigPath, QUORATE_INSTANCE: name },
+            KUBECONFIG: kubeconfigPath,
+            QUORATE_INSTANCE: name,
             NATS_URL: `nats://127.0.0.1:${links.nats.port}`,
             REDIS_URL: `redis://127.0.0.1:${links.redis.port}`,
           },
@@ -86,7 +89,11 @@ export async function startLane(programs: ProgramPaths): Promise<Lane> {
     for (const worker of workers) worker.start();
     await untilServed({ kubectl: createKubectl(programs.kubectl ?? 'kubectl', stack.kubeconfigPath) });
     return {
-      ...{ stack, workers, hookFolder, programs, dir },
+      stack,
+      workers,
+      hookFolder,
+      programs,
+      dir,
       failed: () => [
         ...ended.filter((line) => line.includes('(exit code')),
         ...workers.filter((worker) => worker.hasFailed).map(({ name }) => `${name} ended by itself`),

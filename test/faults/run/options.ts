@@ -36,7 +36,9 @@ export function readOptions(args: string[]): Options {
     return number;
   };
   return {
-    ...{ only: values.only, quick: values.quick },
-    ...{ seed: wholeNumber('seed', 0), lanes: wholeNumber('lanes', 1) },
+    only: values.only,
+    quick: values.quick,
+    seed: wholeNumber('seed', 0),
+    lanes: wholeNumber('lanes', 1),
   };
 }

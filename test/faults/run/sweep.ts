@@ -38,12 +38,18 @@ export function casesOf({ name: plan, steps, holds, sweep }: Plan): Case[] {
   if (sweep === undefined) return [{ name: plan, plan, steps, holds, isUndisturbed: false }];
   const numbers = sweep.only ?? Array.from({ length: sweep.writes }, (_, index) => index + 1);
   const undisturbed = {
-    ...{ name: `${plan}/undisturbed`, plan, holds, isUndisturbed: true },
+    name: `${plan}/undisturbed`,
+    plan,
+    holds,
+    isUndisturbed: true,
     steps: striking(steps, never),
   };
   const struck = sweep.each.flatMap((kind) =>
     numbers.map((nth) => ({
-      ...{ name: `${plan}/${kind}/${nth}`, plan, holds, isUndisturbed: false },
+      name: `${plan}/${kind}/${nth}`,
+      plan,
+      holds,
+      isUndisturbed: false,
       steps: striking(steps, { ...strikeOf[kind], nth }),
     })),
   );

@@ -32,7 +32,8 @@ function functionsOf(file: Buffer): Map<string, Code> {
     const header = long(40) + index * file.readUInt16LE(58);
     return {
       type: file.readUInt32LE(header + 4),
-      ...{ offset: long(header + 24), sizeBytes: long(header + 32) },
+      offset: long(header + 24),
+      sizeBytes: long(header + 32),
       linked: file.readUInt32LE(header + 40),
     };
   });

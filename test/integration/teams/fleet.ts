@@ -61,7 +61,10 @@ export async function openFleet() {
   const { version } = postgresSpec.parse({});
   const releases = Object.fromEntries(Object.entries(postgres.releases).filter(([each]) => each === version));
   const stack = await startStack({
-    ...{ dir, programs, workers: 1, environment: inherited },
+    dir,
+    programs,
+    workers: 1,
+    environment: inherited,
     images: {
       'script:1': image,
       'script:2': image,
@@ -92,7 +95,11 @@ export async function openFleet() {
   for (const name of ['shop', 'mail']) await create(resourceTypes.namespace, { name });
 
   return {
-    ...{ dir, stack, environment, kube, create },
+    dir,
+    stack,
+    environment,
+    kube,
+    create,
     kubectl: createKubectl(programs.kubectl ?? 'kubectl', kubeconfigPath),
     /** Waits until a condition of the resource holds, and returns its message. */
     async holds(type: ResourceType, namespace: string, name: string, condition: string) {

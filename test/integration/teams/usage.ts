@@ -54,7 +54,8 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
     await until('it is served', () => kube.list(podMetricsType).catch(() => false), limitMs);
     for (const { namespace, name } of clusters.filter((cluster) => cluster.name !== 'app39')) {
       await kube.create(podMetricsType, {
-        ...{ apiVersion: apiVersionOf(podMetricsType), kind },
+        apiVersion: apiVersionOf(podMetricsType),
+        kind,
         metadata: { namespace, name: `${name}-0`, labels: { [labels.managedBy]: labels.managedByValue } },
         containers: [{ name: 'app', usage: { cpu: '250000000n', memory: '524288Ki' } }],
       });

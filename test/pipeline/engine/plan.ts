@@ -49,7 +49,9 @@ export function plan(spec: ToySpec | undefined, facts: ToyFacts): Plan {
 }
 
 const unavailable = (reason: string, message: string): Plan => ({
-  ...{ reason, message, steps: [] },
+  reason,
+  message,
+  steps: [],
   status: { conditions: [{ type: 'Available', status: 'False', reason, message }] },
 });
 

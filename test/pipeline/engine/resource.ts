@@ -32,8 +32,10 @@ export const toyType: ResourceType = resourceTypeOf(toyResource);
 
 /** A cluster as a user applies it. */
 export const toy = (namespace: string, name: string, spec: z.input<typeof toySpec>): KubeObject => ({
-  ...{ apiVersion: apiVersionOf(toyType), kind: toyType.kind },
-  ...{ metadata: { namespace, name }, spec },
+  apiVersion: apiVersionOf(toyType),
+  kind: toyType.kind,
+  metadata: { namespace, name },
+  spec,
 });
 
 export const configMapType: ResourceType = {

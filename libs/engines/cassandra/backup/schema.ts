@@ -56,7 +56,8 @@ export async function schemaOf({ query }: Session): Promise<Schema> {
     described: (await query('DESCRIBE SCHEMA WITH INTERNALS')).map(([, , , text]) => textOf(text)),
     graceSeconds: Object.fromEntries(graces),
     grants: granted.map(([role, resource, permissions]) => ({
-      ...{ role: textOf(role), resource: textOf(resource) },
+      role: textOf(role),
+      resource: textOf(resource),
       permissions: textsOf(permissions),
     })),
   };

@@ -28,14 +28,16 @@ export async function snapshotOf(hosts: string[], access: Access): Promise<Copy>
   if ((await askPatiently(first, access, agreedIn)).mark !== mark)
     throw cassandraError('CASSANDRA_RING_CHANGES', 'the schema or the ring has changed meanwhile');
   return {
-    ...{ version, from: `${members} member(s)` },
+    version,
+    from: `${members} member(s)`,
     parts: [schemaPartOf(Buffer.from(JSON.stringify(schema, undefined, 2))), ...snapshots.flat()],
     counts: async () => ({ tables: tables.length }),
   };
 }
 
 const schemaPartOf = (text: Buffer): CopyPart => ({
-  ...{ name: schemaPart, expectedBytes: text.length },
+  name: schemaPart,
+  expectedBytes: text.length,
   open: () => Readable.from([text], { objectMode: false }),
 });
 
@@ -64,7 +66,8 @@ async function take(host: string, tables: string[], access: Access): Promise<Cop
       if (index === filled.length - 1) await clear();
     }
     return {
-      ...{ name: partOf(table, host.split('.')[0] ?? ''), expectedBytes: sizeBytes },
+      name: partOf(table, host.split('.')[0] ?? ''),
+      expectedBytes: sizeBytes,
       open: () => Readable.from(content(), { objectMode: false }),
     };
   });

@@ -19,7 +19,9 @@ export async function streamsIn({ query }: Session): Promise<Pick<MemberFact, 's
     .sort(([a], [b]) => timeOf(b) - timeOf(a))
     .map(
       ([id, , status, sent, all]): Stream => ({
-        ...{ id: uuidOf(id), sentBytes: numberOf(sent), bytes: numberOf(all) },
+        id: uuidOf(id),
+        sentBytes: numberOf(sent),
+        bytes: numberOf(all),
         isOver: ['success', 'failure'].includes(textOf(status)),
       }),
     )

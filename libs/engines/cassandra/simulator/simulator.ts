@@ -221,7 +221,8 @@ export function cassandraLikeness(
   }
 
   return {
-    ...{ violations, keyspaces },
+    violations,
+    keyspaces,
     isWhole: (members) =>
       ring.size === members.length &&
       areAllUp() &&
@@ -237,7 +238,10 @@ export function cassandraLikeness(
     start(process) {
       const [begins, replaces = '', , rack = ''] = process.command.slice(5);
       process.disk['data'] ??= {
-        ...{ id: `id-${++given}`, state: 'joining', replaces, parts: {} },
+        id: `id-${++given}`,
+        state: 'joining',
+        replaces,
+        parts: {},
       } satisfies Data;
       const data = dataOf(process.disk) as Data;
       if (replaces) data.replaces = replaces;
@@ -270,7 +274,10 @@ export function cassandraLikeness(
       for (const [id, ip] of Object.entries(said.value.peers)) if (!ring.has(id)) ring.set(id, ip);
       for (const [id, rack] of Object.entries(said.value.racks)) racks.set(id, rack);
       const data: Data = {
-        ...{ id: said.value.id, state: 'joined', replaces: '', parts: {} },
+        id: said.value.id,
+        state: 'joined',
+        replaces: '',
+        parts: {},
         ...(said.value.users && { users: { ...said.value.users } }),
       };
       return { data };
@@ -286,10 +293,13 @@ export function cassandraLikeness(
           const { id, users, repaired = {}, cleanedAfter } = await at();
           const peers = [...ring].filter(([other]) => other !== id).sort(([a], [b]) => (a < b ? -1 : 1));
           return {
-            ...{ id, version: '5.0.9', peers: Object.fromEntries(peers) },
+            id,
+            version: '5.0.9',
+            peers: Object.fromEntries(peers),
             racks: Object.fromEntries(peers.map(([other]) => [other, racks.get(other) ?? ''])),
             ...(users && { users: { ...users } }),
-            ...{ fewestCopies: copies, ...(cleanedAfter && { cleanedAfter }) },
+            fewestCopies: copies,
+            ...(cleanedAfter && { cleanedAfter }),
             repaired: Object.fromEntries(keyspaces.map((name) => [name, repaired[name] ?? 0])),
           };
         },

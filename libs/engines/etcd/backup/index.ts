@@ -66,7 +66,8 @@ function copyAt(
   };
   const open = () => snapshotOf(endpointAt(host), { tls, signal, needsQuorum, counting });
   return {
-    ...{ version, revision },
+    version,
+    revision,
     from: host.split('.')[0] ?? host,
     parts: [{ name: snapshotName, expectedBytes, open }],
     counts: async () => ({ keys: (await counted) ?? 0 }),

@@ -21,7 +21,12 @@ export const askMember =
         const applied = Number(said.raftAppliedIndex);
         const behind = applied > 0 && behindBy(Number(said.raftIndex) - applied, 'entries');
         return {
-          ...{ memberId, clusterId, leaderId, version, isLearner, alarms },
+          memberId,
+          clusterId,
+          leaderId,
+          version,
+          isLearner,
+          alarms,
           ...(leaderId === '0' && { changes: said.raftIndex }),
           ...(behind && { behind }),
           ...(isFragmented(database) && { isFragmented: true as const }),

@@ -17,17 +17,17 @@ const backupPolicy = { backupIntervalInSecond: 125, maxBackups: 4 };
 const periodic = { ...once, backupPolicy };
 
 const pod: BackupPodFact = {
-  ...{
-    name: 'example-etcdbackup-1',
-    uid: 'p',
-    deleting: false,
-    createdAtMs: 0,
-    phase: 'Succeeded',
-    ip: null,
-    endedAtMs: 0,
-  },
+  name: 'example-etcdbackup-1',
+  uid: 'p',
+  deleting: false,
+  createdAtMs: 0,
+  phase: 'Succeeded',
+  ip: null,
+  endedAtMs: 0,
   taken: { sizeBytes: 1, version: '3.4.23', revision: '42', from: 'example-1', deleted: [] },
-  ...{ isVerified: false, failed: null, trouble: null },
+  isVerified: false,
+  failed: null,
+  trouble: null,
 };
 
 interface Seen {
@@ -40,11 +40,17 @@ interface Seen {
 function planFor(spec: object, afterSeconds: number, seen: Seen = {}) {
   const { notes = null, pods = [], isOver = false, finalizers = null } = seen;
   const facts: EtcdBackupFacts = {
-    ...{ namespace: 'ns', name: 'example', kinds: [], progress: null, image: 'quorate', isOver },
+    namespace: 'ns',
+    name: 'example',
+    kinds: [],
+    progress: null,
+    image: 'quorate',
+    isOver,
     resource: { uid: 'b', resourceVersion: '1', notes },
     cluster: { ok: true, value: null },
     pods: { ok: true, value: pods },
-    ...{ createdAtMs: startMs, finalizers },
+    createdAtMs: startMs,
+    finalizers,
   };
   return decide(planner, { spec, facts, deleting: false, nowMs: startMs + afterSeconds * 1000 }).plan;
 }
@@ -72,7 +78,10 @@ test('its pod copies from the addresses to the very path, and the status says it
   assert.deepEqual(stepsOf(done), ['recordNotes']);
   const { conditions, ...said } = planFor(once, 11, { notes: notedBy(done) }).status ?? {};
   assert.deepEqual(said, {
-    ...{ succeeded: true, etcdVersion: '3.4.23', etcdRevision: 42, lastSuccessDate: '2026-12-17T03:00:10Z' },
+    succeeded: true,
+    etcdVersion: '3.4.23',
+    etcdRevision: 42,
+    lastSuccessDate: '2026-12-17T03:00:10Z',
   });
 });
 

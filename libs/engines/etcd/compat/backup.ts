@@ -52,17 +52,24 @@ type Said = z.infer<typeof saidFields>;
 
 export const etcdBackupResource = {
   ...coreosApi,
-  ...{ kind: 'EtcdBackup', plural: 'etcdbackups', singular: 'etcdbackup', shortNames: [] },
+  kind: 'EtcdBackup',
+  plural: 'etcdbackups',
+  singular: 'etcdbackup',
+  shortNames: [],
   description: 'Backups of a cluster of etcd, wherever that runs: one, or one after another.',
   spec: backupSpec,
   status: observedStatus('Complete (it was kept, and read back) or Failed.').extend(saidFields.shape),
   printerColumns: [
     {
-      ...{ name: 'Succeeded', type: 'boolean', jsonPath: '.status.succeeded' },
+      name: 'Succeeded',
+      type: 'boolean',
+      jsonPath: '.status.succeeded',
       description: 'Whether the last backup was made.',
     },
     {
-      ...{ name: 'Last', type: 'date', jsonPath: '.status.lastSuccessDate' },
+      name: 'Last',
+      type: 'date',
+      jsonPath: '.status.lastSuccessDate',
       description: 'When the last one was complete.',
     },
   ],
@@ -96,14 +103,19 @@ function asked(spec: EtcdBackupSpec, { namespace }: BackupFacts) {
   const cluster = { kind: 'etcd', name: etcdEndpoints.join(', ') };
   const isDated = Boolean(policy?.backupIntervalInSecond);
   const job: Partial<TakeJob> = {
-    ...{ folder, fileOf: 'etcd' },
+    folder,
+    fileOf: 'etcd',
     ...(isDated && { isDated }),
     ...(isDated && policy?.maxBackups && { keep: policy.maxBackups }),
     ...(policy?.timeoutInSecond && { timeoutSeconds: policy.timeoutInSecond }),
   };
   const files = { certificate: 'etcd-client.crt', key: 'etcd-client.key', authority: 'etcd-client-ca.crt' };
   const found = {
-    ...{ ...cluster, engine: 'etcd', uid: '', namespace, place: null },
+    ...cluster,
+    engine: 'etcd',
+    uid: '',
+    namespace,
+    place: null,
     hosts: etcdEndpoints.map((endpoint) => endpoint.replace(/^\w+:\/\//, '').replace(/\/.*$/, '')),
     ...(secret && { tls: { secret, ...files } }),
   };

@@ -36,7 +36,8 @@ const etcdBackup = ({
   look,
 }: ReturnType<typeof backupEngine>): Engine<EtcdBackupSpec, EtcdBackupFacts> => ({
   ...backup,
-  ...{ owned, ...(look && { look }) },
+  owned,
+  ...(look && { look }),
   observe: async (context) => ({
     ...(await observe(context)),
     createdAtMs: timeOf(context.resource?.metadata.creationTimestamp),
@@ -53,7 +54,8 @@ const etcdRestore = ({
   look,
 }: ReturnType<typeof restoreEngine>): Engine<EtcdRestoreSpec, EtcdRestoreFacts> => ({
   ...restore,
-  ...{ owned, ...(look && { look }) },
+  owned,
+  ...(look && { look }),
   async observe(context) {
     const { resource } = context;
     const spec = etcdRestoreResource.spec.safeParse(resource?.['spec']).data;

@@ -12,28 +12,44 @@ const spec = {
   s3: { path: 'backups/etcd/example', awsSecret: 'aws' },
 };
 const origin = {
-  ...{ to: { s3: { bucket: 'backups' } }, folder: 'etcd/example', fileOf: 'etcd', isEncrypted: false },
-  ...{ restore: 'r', askedAtMs: 0, image: 'quorate' },
+  to: { s3: { bucket: 'backups' } },
+  folder: 'etcd/example',
+  fileOf: 'etcd',
+  isEncrypted: false,
+  restore: 'r',
+  askedAtMs: 0,
+  image: 'quorate',
 };
 const cluster: Target = {
-  ...{ uid: 'c', resourceVersion: '7', createdAtMs: 0, formed: true },
-  ...{ isOurs: false, isDeleting: false, isReplaced: false, mayEnd: false, serves: true },
+  uid: 'c',
+  resourceVersion: '7',
+  createdAtMs: 0,
+  formed: true,
+  isOurs: false,
+  isDeleting: false,
+  isReplaced: false,
+  mayEnd: false,
+  serves: true,
 };
 const pod: BackupPodFact = {
-  ...{
-    name: `example-verify-${digest(['etcdrestore', origin.folder]).slice(0, 8)}`,
-    uid: 'p',
-    deleting: false,
-    createdAtMs: 0,
-    phase: 'Succeeded',
-    ip: null,
-  },
-  ...{ endedAtMs: 0, taken: null, isVerified: true, failed: null, trouble: null },
+  name: `example-verify-${digest(['etcdrestore', origin.folder]).slice(0, 8)}`,
+  uid: 'p',
+  deleting: false,
+  createdAtMs: 0,
+  phase: 'Succeeded',
+  ip: null,
+  endedAtMs: 0,
+  taken: null,
+  isVerified: true,
+  failed: null,
+  trouble: null,
 };
 
 function planFor(more: Partial<EtcdRestoreFacts> = {}, target: Target | null = cluster) {
   const facts: EtcdRestoreFacts = {
-    ...{ namespace: 'ns', isTaken: true, isOver: false },
+    namespace: 'ns',
+    isTaken: true,
+    isOver: false,
     resource: {
       name: 'example',
       uid: 'r',

@@ -25,7 +25,10 @@ export type EtcdRestoreSpec = z.infer<typeof restoreSpec>;
 
 export const etcdRestoreResource = {
   ...coreosApi,
-  ...{ kind: 'EtcdRestore', plural: 'etcdrestores', singular: 'etcdrestore', shortNames: [] },
+  kind: 'EtcdRestore',
+  plural: 'etcdrestores',
+  singular: 'etcdrestore',
+  shortNames: [],
   description: 'Replaces the data of an EtcdCluster with a snapshot.',
   spec: restoreSpec,
   status: observedStatus('Complete (the cluster serves the data of the snapshot).').extend({
@@ -34,7 +37,9 @@ export const etcdRestoreResource = {
   }),
   printerColumns: [
     {
-      ...{ name: 'Succeeded', type: 'boolean', jsonPath: '.status.succeeded' },
+      name: 'Succeeded',
+      type: 'boolean',
+      jsonPath: '.status.succeeded',
       description: 'Whether the cluster serves the data of the snapshot.',
     },
   ],

@@ -136,7 +136,9 @@ function probes(isTls: boolean, version: string): Partial<MemberProcess> {
     startupProbe: { ...ask('/version'), periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
     livenessProbe: {
       ...ask('/version'),
-      ...{ periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 3 },
+      periodSeconds: 5,
+      timeoutSeconds: 5,
+      failureThreshold: 3,
       // One that has been deaf for so long does not hear the request to end either. (Kubernetes before 1.25
       // may not know this field, and waits for the pod's own.)
       terminationGracePeriodSeconds: 5,

@@ -23,7 +23,10 @@ export const newest = (all: Data[]): Data | undefined => all.toSorted((a, b) => 
 /** The ids of seeds follow from their peer URLs, so that all of them compute the same. */
 export const seedAt = (url: string): EtcdMember => ({
   id: `seed-${nameFromPeerUrls([url])}`,
-  ...{ name: '', peerUrls: [url], clientUrls: [], isLearner: false },
+  name: '',
+  peerUrls: [url],
+  clientUrls: [],
+  isLearner: false,
 });
 
 /** The members that most entries tell of, where a majority of them is among these. */

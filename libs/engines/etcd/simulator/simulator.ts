@@ -195,15 +195,16 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
         const leader = agreed()?.some(({ id }) => id === data.id) ? leaderId : undefined;
         const log = String(data.log);
         return {
-          ...{
-            memberId: data.id,
-            clusterId: 'c',
-            version,
-            leaderId: leader ?? '0',
-            isLearner: isLearner(data),
-          },
+          memberId: data.id,
+          clusterId: 'c',
+          version,
+          leaderId: leader ?? '0',
+          isLearner: isLearner(data),
           ...databases.statusOf(member),
-          ...{ revision: log, raftTerm: '1', raftIndex: log, raftAppliedIndex: log },
+          revision: log,
+          raftTerm: '1',
+          raftIndex: log,
+          raftAppliedIndex: log,
         };
       },
       async members() {
@@ -254,13 +255,18 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
         quorum();
         databases.full = databases.full.filter((id) => id !== memberId).concat(isRaised ? memberId : []);
       },
-      ...{ put: others, delete: others, get: others, range: others },
+      put: others,
+      delete: others,
+      get: others,
+      range: others,
       close: () => undefined,
     };
   };
 
   return {
-    ...{ connect, members: agreed, databases },
+    connect,
+    members: agreed,
+    databases,
     live: () => live().map(({ process }) => process.name),
     leader: () => runs(leaderId)?.process.name,
     fillDatabase(pick) {

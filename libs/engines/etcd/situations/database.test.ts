@@ -85,7 +85,9 @@ test('where a file did not become smaller, that is told, and nobody tries again 
   const hour = 3600;
   const planAfter = (hours: number, sizes: number[], alarm: boolean) =>
     planWith(sizes, {
-      ...{ alarm, version: '3.4.38', ageSeconds: hours * hour },
+      alarm,
+      version: '3.4.38',
+      ageSeconds: hours * hour,
       notes: { defragmented: { name: 'example-2', atMs: 0 } },
     });
   const told = ({ status }: Plan) =>

@@ -20,7 +20,9 @@ export const addressesChanging: Situation<QuorateWorld> = {
     const how = isTls ? 'with TLS' : 'without TLS';
     const { tls, onlyTls, ...rest } = notes;
     const recorded = (changed: Notes, why: string) => ({
-      ...{ message: why, steps: [recordNotes(world, changed, why)], requeueAfterMs: 100 },
+      message: why,
+      steps: [recordNotes(world, changed, why)],
+      requeueAfterMs: 100,
     });
     if (isTls ? !tls : onlyTls) {
       const why = `members speak ${how} to each other from now on: recorded before the first address changes`;

@@ -17,7 +17,8 @@ export async function clusterOf(asked: object = {}, passes = 40) {
   const engine: Engine<EtcdSpec, EtcdFacts> = etcd.connectedTo(likeness.connect);
   const { group, version, kind } = etcdResource;
   kube.put(etcdResourceType, {
-    ...{ apiVersion: `${group}/${version}`, kind },
+    apiVersion: `${group}/${version}`,
+    kind,
     metadata: { namespace: key.namespace, name: key.name, uid: 'uid' },
     spec: { size: 3, version: '3.4.23', ...asked },
   });

@@ -55,7 +55,7 @@ export const judged =
     truth.ending.push(...truth.node.ending().filter((name) => !ending.includes(name)));
     if (result.outcome !== 'done') return result;
     if (step === 'removeMember') truth.removed = [...(truth.removed ?? []), args.name];
-    const done: Done = { ...{ step, args, before, spent }, after: lookAt(truth) };
+    const done: Done = { step, args, before, spent, after: lookAt(truth) };
     broken.push(...rules.flatMap((rule) => rule(done) ?? []));
     return result;
   };

@@ -139,9 +139,14 @@ function podOf(member: Sketch, { claims }: WorldSketch, version: string): PodFac
       changedFrom: member.changing ? 'container' : null,
       claimName: claims ? name : null,
       trouble: member.trouble ?? null,
-      ...{ resourceVersion: '3', image: `quay.io/coreos/etcd:v${member.version ?? version}`, madeFor: null },
+      resourceVersion: '3',
+      image: `quay.io/coreos/etcd:v${member.version ?? version}`,
+      madeFor: null,
       madeWith: null,
-      ...{ nodeName: 'node', hasRun: true, hindrance: null, endsByMs: null },
+      nodeName: 'node',
+      hasRun: true,
+      hindrance: null,
+      endsByMs: null,
       ...member.podFact,
     },
   ];
@@ -171,9 +176,17 @@ function claimOf(member: Sketch, { claims, keep = '1d' }: WorldSketch, notes: No
 
 /** One that carries the cluster's labels, but has no owner. */
 export const strayClaim: ClaimFact = {
-  ...{ name: 'example-1', uid: 'x', ownerUid: null, deleting: false, labelled: true },
+  name: 'example-1',
+  uid: 'x',
+  ownerUid: null,
+  deleting: false,
+  labelled: true,
   phase: 'Bound',
-  ...{ resourceVersion: '4', createdAtMs: 0, storageClass: null, size: null, madeFor: null },
+  resourceVersion: '4',
+  createdAtMs: 0,
+  storageClass: null,
+  size: null,
+  madeFor: null,
 };
 
 /** As it should be for these members. */
@@ -242,8 +255,12 @@ export const idOf = ({ number }: Pick<Sketch, 'number'>): string => `a${number}`
 /** The pod of a member that returns, as it is made for this spec; without a claim. */
 export const podFor = (spec: EtcdSpec, number: number): KubeObject =>
   memberPod(etcdRules, {
-    ...{ cluster, spec, number, template: etcdRules.template(spec) },
-    ...{ start: { as: 'returning' }, claimName: undefined },
+    cluster,
+    spec,
+    number,
+    template: etcdRules.template(spec),
+    start: { as: 'returning' },
+    claimName: undefined,
   });
 
 /** A member whose pod was made for this `spec.pod`, as the pod itself says. */

@@ -10,7 +10,9 @@ export const groupsFile = 'groups.json';
 
 export const keptTopics = z.array(
   z.object({
-    ...{ name: z.string(), partitions: z.number().int(), copies: z.number().int() },
+    name: z.string(),
+    partitions: z.number().int(),
+    copies: z.number().int(),
     /** Has its messages. The name of a topic may be too long for that of a file. */
     file: z.string(),
     /** What was set for this topic alone. */
@@ -22,7 +24,9 @@ export type KeptTopic = z.infer<typeof keptTopics>[number];
 
 export const keptPositions = z.array(
   z.object({
-    ...{ group: z.string(), topic: z.string(), partition: z.number().int() },
+    group: z.string(),
+    topic: z.string(),
+    partition: z.number().int(),
     /** So many of the kept messages it has read. */
     read: z.number().int(),
     metadata: z.string().nullable(),

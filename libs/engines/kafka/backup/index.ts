@@ -38,8 +38,11 @@ type Position = KeptPosition & { offset: bigint };
 /** All topics as a consumer reads them, and how far each group is. Internal topics are made anew from that. */
 export const copying: Copying = {
   smallest: {
-    ...{ members: 1, config: copiesFor(1) },
-    ...{ controllers: undefined, topics: undefined, externalAccess: undefined },
+    members: 1,
+    config: copiesFor(1),
+    controllers: undefined,
+    topics: undefined,
+    externalAccess: undefined,
   },
 
   async copy(hosts, access) {
@@ -67,7 +70,8 @@ export const copying: Copying = {
       const asJson = (name: string, value: () => unknown) =>
         part(name, () => [Buffer.from(JSON.stringify(value()))]);
       return {
-        ...{ version: `${metadataVersion} ${level}`, from: 'the leaders of its partitions' },
+        version: `${metadataVersion} ${level}`,
+        from: 'the leaders of its partitions',
         parts: [
           ...files,
           asJson(topicsFile, () => keptTopics.parse(whole())),
@@ -112,7 +116,9 @@ const topicsOf = (brokers: Brokers): Promise<Topic[]> =>
         (each) => each.configSource === setForTopic && !each.name.endsWith('.throttled.replicas'),
       );
       return {
-        ...{ name: name ?? '', partitions: partitions.length, file: `topic-${place}.batches` },
+        name: name ?? '',
+        partitions: partitions.length,
+        file: `topic-${place}.batches`,
         // One that moves has more for a while.
         copies: Math.min(...partitions.map(({ replicaNodes }) => replicaNodes.length)),
         config: Object.fromEntries(own.map((each) => [each.name, each.value ?? ''])),

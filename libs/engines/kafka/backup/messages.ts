@@ -34,7 +34,10 @@ export function messagesIn(
     if (attributes & isMarker) aborted.delete(producerId);
     if (attributes & isMarker || (attributes & isTransactional && aborted.has(producerId))) return [];
     return batch.records.map(({ offsetDelta, timestampDelta, key, value, headers }) => ({
-      ...{ offset: firstOffset + BigInt(offsetDelta), key, value, headers },
+      offset: firstOffset + BigInt(offsetDelta),
+      key,
+      value,
+      headers,
       timestamp: attributes & hasBrokerTime ? batch.maxTimestamp : batch.firstTimestamp + timestampDelta,
     }));
   });

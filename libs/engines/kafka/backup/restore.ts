@@ -22,8 +22,11 @@ import { signed } from './messages.ts';
 
 /** With these a topic takes every message as it is, and keeps it. It gets its own settings in the end. */
 const whileFilled = {
-  ...{ 'cleanup.policy': 'delete', 'retention.ms': '-1', 'retention.bytes': '-1' },
-  ...{ 'max.message.bytes': String(2 ** 30), 'message.timestamp.type': 'CreateTime' },
+  'cleanup.policy': 'delete',
+  'retention.ms': '-1',
+  'retention.bytes': '-1',
+  'max.message.bytes': String(2 ** 30),
+  'message.timestamp.type': 'CreateTime',
   'message.timestamp.before.max.ms': String(Number.MAX_SAFE_INTEGER),
   'message.timestamp.after.max.ms': String(Number.MAX_SAFE_INTEGER),
 };
@@ -152,8 +155,10 @@ async function commit(
   const topics = [...Map.groupBy(positions, ({ topic }) => topic)].map(([name, some]) => ({
     name,
     partitions: some.map(({ partition, read, metadata }) => ({
-      ...{ partitionIndex: partition, committedOffset: (starts.get(name)?.[partition] ?? 0n) + BigInt(read) },
-      ...{ committedLeaderEpoch: -1, committedMetadata: metadata },
+      partitionIndex: partition,
+      committedOffset: (starts.get(name)?.[partition] ?? 0n) + BigInt(read),
+      committedLeaderEpoch: -1,
+      committedMetadata: metadata,
     })),
   }));
   await brokers.atCoordinator(group, (connection, kafka) =>

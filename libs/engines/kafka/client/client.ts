@@ -49,7 +49,8 @@ const ofControllers = 2;
 const lists = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'];
 
 const setForAll = (names: string[], value: number) => ({
-  ...{ resourceType: ofBroker, resourceName: ofAll },
+  resourceType: ofBroker,
+  resourceName: ofAll,
   configs: names.map((name) => ({ name, configOperation: set, value: String(value) })),
 });
 
@@ -106,7 +107,9 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
             resourceType: ofTopic,
             resourceName: topic,
             configs: lists.map((name, index) => ({
-              ...{ name, configOperation: set, value: index === 0 ? senders : receivers },
+              name,
+              configOperation: set,
+              value: index === 0 ? senders : receivers,
             })),
           })),
         ];
@@ -158,7 +161,8 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
         const topics = [...new Set(partitions.map(({ topic }) => topic))];
         const off =
           (resourceType: typeof ofTopic | typeof ofBroker, names: string[]) => (resourceName: string) => ({
-            ...{ resourceType, resourceName },
+            resourceType,
+            resourceName,
             configs: names.map((name) => ({ name, configOperation: remove, value: null })),
           });
         // The rates last: by these it is seen that there is something to take off.
@@ -173,7 +177,9 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
             if (!isRefusal(error, 'BROKER_ID_NOT_REGISTERED')) throw error;
           });
         const updates = Object.entries(features.held).map(([feature, [, known]]) => ({
-          ...{ feature, maxVersionLevel: known, upgradeType: kafka.FeatureUpgradeTypes.UPGRADE },
+          feature,
+          maxVersionLevel: known,
+          upgradeType: kafka.FeatureUpgradeTypes.UPGRADE,
         }));
         await kafka.updateFeaturesV1.api.async(connection, timeoutMs, updates, false);
       }),

@@ -20,7 +20,8 @@ export const loadKafka = () => import('@platformatic/kafka');
 /** One that is not open yet. Each answer may take so long, in milliseconds. */
 export function connectionFor(kafka: typeof Kafka, tls: TrustedName | undefined, limitMs: number) {
   const connection = new kafka.Connection('quorate', {
-    ...{ connectTimeout: timeoutMs, requestTimeout: limitMs },
+    connectTimeout: timeoutMs,
+    requestTimeout: limitMs,
     ...tlsOptions(tls),
   });
   // Whoever waits for it is told.

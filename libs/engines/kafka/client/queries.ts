@@ -47,7 +47,9 @@ export async function quorumOf(
       })
       .sort((a, b) => a.number - b.number);
   return {
-    ...{ epoch, voters: controllers(currentVoters), observers: controllers(observers) },
+    epoch,
+    voters: controllers(currentVoters),
+    observers: controllers(observers),
     listeners: Object.fromEntries(
       said.nodes.map(({ nodeId, listeners }) => [nodeId, listeners.map(({ name }) => name).sort()]),
     ),
@@ -61,7 +63,9 @@ export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafk
   const settings = await settingsOf(connection, kafka, [
     { resourceType: ofBroker, resourceName: ofAll, configurationKeys: [...rates, least] },
     ...[...new Set(behind.map(({ topic }) => topic))].map((topic) => ({
-      ...{ resourceType: ofTopic, resourceName: topic, configurationKeys: [least] },
+      resourceType: ofTopic,
+      resourceName: topic,
+      configurationKeys: [least],
     })),
   ]);
   const { held } = await featuresOf(connection, kafka);
@@ -70,7 +74,8 @@ export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafk
     return value == null ? null : Number(value);
   };
   return {
-    ...{ brokers, ...zones },
+    brokers,
+    ...zones,
     partitions: partitionsFact(partitions, brokers, (topic) =>
       Number(settings.get(`${topic} ${least}`) ?? 1),
     ),

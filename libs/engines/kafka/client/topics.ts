@@ -36,7 +36,9 @@ export async function readTopics(
     there
       .filter(({ config }) => config)
       .map(({ name, config = {} }) => ({
-        ...{ resourceType: ofTopic, resourceName: name, configurationKeys: Object.keys(config) },
+        resourceType: ofTopic,
+        resourceName: name,
+        configurationKeys: Object.keys(config),
       })),
   );
   return Object.fromEntries(
@@ -56,7 +58,10 @@ export async function changeTopics(
   const { createTopicsV7, createPartitionsV3, incrementalAlterConfigsV1 } = kafka;
   const made = created.map(({ name, partitions, copies = -1, config = {} }) => ({
     // Without a number, Kafka goes by its own settings.
-    ...{ name, numPartitions: partitions, replicationFactor: copies, assignments: [] },
+    name,
+    numPartitions: partitions,
+    replicationFactor: copies,
+    assignments: [],
     configs: Object.entries(config).map(([each, value]) => ({ name: each, value: String(value) })),
   }));
   // Kafka does the rest of a request where it refuses one topic. So do we.
@@ -67,7 +72,8 @@ export async function changeTopics(
   if (larger.length > 0)
     await createPartitionsV3.api.async(connection, larger, timeoutMs, false).catch(later);
   const changed = Object.entries(configs).map(([resourceName, texts]) => ({
-    ...{ resourceType: ofTopic, resourceName },
+    resourceType: ofTopic,
+    resourceName,
     configs: Object.entries(texts).map(([name, value]) =>
       value === null ? { name, configOperation: unset } : { name, value, configOperation: set },
     ),

@@ -33,14 +33,21 @@ const principalOf = (name: string) => `User:${name}`;
 export function userKeeper(at: At): UserKeeper {
   /** The right that names the version of a password. */
   const mark = (kafka: typeof Kafka, name: string, version: string): Kafka.Acl => ({
-    ...{ resourceType: kafka.ResourceTypes.CLUSTER, resourceName: 'kafka-cluster' },
-    ...{ resourcePatternType: kafka.ResourcePatternTypes.LITERAL, principal: principalOf(name) },
-    ...{ host: `${markStart}${version}`, operation: kafka.AclOperations.DESCRIBE },
+    resourceType: kafka.ResourceTypes.CLUSTER,
+    resourceName: 'kafka-cluster',
+    resourcePatternType: kafka.ResourcePatternTypes.LITERAL,
+    principal: principalOf(name),
+    host: `${markStart}${version}`,
+    operation: kafka.AclOperations.DESCRIBE,
     permissionType: kafka.AclPermissionTypes.ALLOW,
   });
   const all = (kafka: typeof Kafka, principal: string | null = null): Kafka.AclFilter => ({
-    ...{ resourceType: kafka.ResourceTypes.ANY, resourceName: null, principal, host: null },
-    ...{ resourcePatternType: kafka.ResourcePatternTypes.ANY, operation: kafka.AclOperations.ANY },
+    resourceType: kafka.ResourceTypes.ANY,
+    resourceName: null,
+    principal,
+    host: null,
+    resourcePatternType: kafka.ResourcePatternTypes.ANY,
+    operation: kafka.AclOperations.ANY,
     permissionType: kafka.AclPermissionTypes.ANY,
   });
   const present = async (connection: Kafka.Connection, kafka: typeof Kafka): Promise<Kafka.Acl[]> => {
@@ -123,7 +130,9 @@ export function aclOf(kafka: Words, right: string): Kafka.Acl {
   const [name = '', permission, operation, type, pattern, ...rest] = right.split(' ');
   return {
     // Names of groups may have spaces.
-    ...{ resourceName: rest.join(' '), principal: principalOf(name), host: anyHost },
+    resourceName: rest.join(' '),
+    principal: principalOf(name),
+    host: anyHost,
     resourceType: kafka.ResourceTypes[type as 'TOPIC'],
     resourcePatternType: kafka.ResourcePatternTypes[pattern as 'LITERAL'],
     operation: kafka.AclOperations[operation as 'READ'],

@@ -18,7 +18,9 @@ export function saidBy(server: Server, leads: boolean, up: Server[]): MemberFact
   const brokers = numbersOf(up.filter(isBroker));
   const known = levelOf(server.process);
   const ofBrokers: BrokersFact = {
-    ...{ brokers, rate: metadata.rate ?? null, leastInSync: null },
+    brokers,
+    rate: metadata.rate ?? null,
+    leastInSync: null,
     partitions: partitionsFact(metadata.partitions, brokers, () => metadata.least),
     uneven: nextMoves(metadata.partitions, brokers).length,
     held: metadata.features < known ? { [metadataVersion]: [metadata.features, known] } : {},
@@ -31,7 +33,8 @@ export function saidBy(server: Server, leads: boolean, up: Server[]): MemberFact
   });
   const isVoter = ({ data }: Server) => metadata.voters.some(({ number }) => number === data.number);
   const quorum: QuorumFact = {
-    ...{ epoch: 1, voters: metadata.voters.map(controller) },
+    epoch: 1,
+    voters: metadata.voters.map(controller),
     observers: up.flatMap((each) => (isVoter(each) ? [] : controller(each.data))),
     listeners: Object.fromEntries(metadata.voters.map(({ number, listeners }) => [number, listeners])),
   };

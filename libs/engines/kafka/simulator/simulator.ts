@@ -101,7 +101,12 @@ export function kafkaLikeness(
     if (copies.length === 0) return;
     metadata.least = Math.max(1, copies.length - 1);
     metadata.partitions = topics.map((topic) => ({
-      ...{ topic, index: 0, leader: copies[0], copies, wanted: copies, inSync: copies },
+      topic,
+      index: 0,
+      leader: copies[0],
+      copies,
+      wanted: copies,
+      inSync: copies,
     }));
   }
 
@@ -232,7 +237,8 @@ export function kafkaLikeness(
       if (leader?.data.metadata?.features === 1 && features > firstLevel) return 'Unknown metadata version';
       process.disk['data'] ??= {
         ...(voters.find((voter) => voter.number === Number(number)) ?? {
-          ...{ number: Number(number), directory: `${number}-${++given}` },
+          number: Number(number),
+          directory: `${number}-${++given}`,
         }),
         ...(voters.length > 0 && {
           metadata: { number: 0, voters, partitions: [], least: 1, features } satisfies Metadata,

@@ -10,7 +10,8 @@ import { brokersIn, type Overview, type Place, type World } from '../topology.ts
 const rateIn = ({ spec }: World): number => Math.ceil(amountOf(spec.moveRate) ?? 0);
 
 const paused = (why: string): Decided & { isPaused: true } => ({
-  ...{ message: `${why}; that is paused, since spec.moveRate is 0`, isPaused: true },
+  message: `${why}; that is paused, since spec.moveRate is 0`,
+  isPaused: true,
 });
 
 /** What waits for paused moves holds up nothing else. The runbook names the same situation again at its end, to tell of it. */

@@ -30,9 +30,15 @@ interface Found {
 
 const connectTo = (endpoint: string, { password = '', tls }: Access) =>
   new (driver().MongoClient)(`mongodb://${endpoint}`, {
-    ...{ directConnection: true, appName: 'quorate-backup', readPreference: 'secondaryPreferred' },
-    ...{ auth: { username: '__system', password }, authSource: 'local', authMechanism: 'SCRAM-SHA-256' },
-    ...{ serverSelectionTimeoutMS: 5000, readConcern: { level: 'majority' }, promoteValues: false },
+    directConnection: true,
+    appName: 'quorate-backup',
+    readPreference: 'secondaryPreferred',
+    auth: { username: '__system', password },
+    authSource: 'local',
+    authMechanism: 'SCRAM-SHA-256',
+    serverSelectionTimeoutMS: 5000,
+    readConcern: { level: 'majority' },
+    promoteValues: false,
     ...tlsOptions(tls && { authority: tls.authority, name: endpoint.replace(/:\d+$/, '') }),
   });
 

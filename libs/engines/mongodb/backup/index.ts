@@ -69,7 +69,9 @@ async function at<Result>(
   run: (member: MongodbMember) => Promise<Result>,
 ): Promise<Result> {
   const member = connectMongodb(host, {
-    ...{ timeoutMs: answerTimeoutMs, signal, password },
+    timeoutMs: answerTimeoutMs,
+    signal,
+    password,
     tls: tls && { authority: tls.authority, name: host },
   });
   try {

@@ -104,9 +104,15 @@ const clientsOf = (users: KnownUser[]) => ({
 export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', tls }) => {
   const { MongoClient, MongoServerError } = driver();
   const client = new MongoClient(`mongodb://${addressOf(ip, clientPort)}`, {
-    ...{ directConnection: true, appName: 'quorate', maxPoolSize: 1 },
-    ...{ serverSelectionTimeoutMS: timeoutMs, connectTimeoutMS: timeoutMs, socketTimeoutMS: timeoutMs },
-    ...{ auth: { username: '__system', password }, authSource: 'local', authMechanism: 'SCRAM-SHA-256' },
+    directConnection: true,
+    appName: 'quorate',
+    maxPoolSize: 1,
+    serverSelectionTimeoutMS: timeoutMs,
+    connectTimeoutMS: timeoutMs,
+    socketTimeoutMS: timeoutMs,
+    auth: { username: '__system', password },
+    authSource: 'local',
+    authMechanism: 'SCRAM-SHA-256',
     ...tlsOptions(tls),
   });
   const close = () => void client.close().catch(() => undefined);
@@ -157,7 +163,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       const self = status?.members.find((each) => each.self);
       if (!status || !self || !hello.setName) {
         const state = found !== 'new' ? 'apart' : (await hasLog()) ? 'starting' : 'new';
-        return { ...{ state, isCurrent: false, primary: null, set: null, features: '' } };
+        return { state, isCurrent: false, primary: null, set: null, features: '' };
       }
       const parameter = { getParameter: 1, featureCompatibilityVersion: 1 };
       const features = await unless(
@@ -179,12 +185,16 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
         .filter(({ votes, priority }) => votes > 0 && priority === 0)
         .map(({ host }) => nameOf(host));
       const set: SetFact = {
-        ...{ term: config.term ?? -1, version: config.version },
-        ...{ voters: namesOf(true), others: namesOf(false) },
+        term: config.term ?? -1,
+        version: config.version,
+        voters: namesOf(true),
+        others: namesOf(false),
         ...(passive.length > 0 && { passive: passive.sort() }),
       };
       return {
-        ...{ state, set, features: targetVersion === undefined ? version : '' },
+        state,
+        set,
+        features: targetVersion === undefined ? version : '',
         ...(targetVersion !== undefined && { nextFeatures: targetVersion }),
         isCurrent: state === 'primary' || (state === 'secondary' && behindMs < lateMs),
         ...(behind && { behind }),
@@ -200,7 +210,8 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
 
     async reconfigure(change, isForced = false) {
       const { config, commitmentStatus = false } = await ask<{ config: Config; commitmentStatus?: boolean }>({
-        ...{ replSetGetConfig: 1, ...(!isForced && { commitmentStatus: true }) },
+        replSetGetConfig: 1,
+        ...(!isForced && { commitmentStatus: true }),
       });
       const before = config.members.map(({ _id: id, host, votes }) => ({ id, host, votes: votes > 0 }));
       const wanted = change(before);
@@ -215,7 +226,8 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       });
       const changed = { ...config, version: config.version + 1, members };
       await ask({
-        ...{ replSetReconfig: changed, maxTimeMS: timeoutMs / 2 },
+        replSetReconfig: changed,
+        maxTimeMS: timeoutMs / 2,
         ...(isForced && { force: true }),
       });
       return true;

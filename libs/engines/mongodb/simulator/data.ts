@@ -27,18 +27,30 @@ export interface Data {
 export const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | undefined;
 
 export const emptyData = (): Data => ({
-  ...{ config: null, writes: [], writtenIn: 0, votedIn: 0, features: '', password: null },
+  config: null,
+  writes: [],
+  writtenIn: 0,
+  votedIn: 0,
+  features: '',
+  password: null,
   access: structuredClone(noAccess),
 });
 
 /** That of a real member that says this. */
 export function dataFrom({ set, features, state, password = null, access = noAccess }: MemberFact): Data {
   const members = [...(set?.voters ?? []), ...(set?.others ?? [])].map((each, index) => ({
-    ...{ id: index, host: each, votes: set?.voters.includes(each) === true },
+    id: index,
+    host: each,
+    votes: set?.voters.includes(each) === true,
   }));
   const { term = 0, version = 0 } = set ?? {};
   return {
     config: state !== 'new' ? { term, version, members } : null,
-    ...{ writes: [], writtenIn: 0, votedIn: term, features, password, access },
+    writes: [],
+    writtenIn: 0,
+    votedIn: term,
+    features,
+    password,
+    access,
   };
 }

@@ -172,17 +172,21 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
     const self = selfIn(server);
     if (!config || !self) {
       const state = config ? 'apart' : 'new';
-      return { ...{ state, isCurrent: false, primary: null, set: null, features: '' } };
+      return { state, isCurrent: false, primary: null, set: null, features: '' };
     }
     const voters = votersOf(config)
       .map(({ host }) => nameOf(host))
       .sort();
     const state = isPrimary ? 'primary' : data.isStale ? 'stale' : self.isNew ? 'syncing' : 'secondary';
     return {
-      ...{ state, isCurrent: state === 'primary' || state === 'secondary', features },
+      state,
+      isCurrent: state === 'primary' || state === 'secondary',
+      features,
       primary: leaderOf(server)?.process.name ?? null,
       set: {
-        ...{ term: config.term, version: config.version, voters },
+        term: config.term,
+        version: config.version,
+        voters,
         others: config.members
           .map(({ host }) => nameOf(host))
           .filter((name) => !voters.includes(name))
@@ -224,7 +228,8 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
           return { ...member, ...(isNew && { isNew }) };
         });
         data.config = {
-          ...{ members, term: isForced ? -1 : config.term },
+          members,
+          term: isForced ? -1 : config.term,
           version: config.version + (isForced ? 100_000 : 1),
         };
         return true;

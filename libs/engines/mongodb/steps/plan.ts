@@ -42,7 +42,10 @@ export function goOnAlone(world: World, member: Living, why: string): Step {
 }
 
 export const handOver = (primary: Living, why: string): Step => ({
-  ...{ step: 'handOver', subject: primary.name, why, args: placeOf(primary) },
+  step: 'handOver',
+  subject: primary.name,
+  why,
+  args: placeOf(primary),
 });
 
 export function stepUp(before: string | null, members: Living[], why: string): Step {

@@ -115,7 +115,11 @@ function factOf(answer: Said): ServerFact {
   const isPrimary = state === 'online' && own?.role === 'PRIMARY';
   const behind = state !== 'offline' && behindBy(countOf(has ?? '') - countOf(answer.applied), 'entries');
   return {
-    ...{ id, state, isPrimary, isBusy: Boolean(isBusy), isBeginning: Boolean(isBeginning) },
+    id,
+    state,
+    isPrimary,
+    isBusy: Boolean(isBusy),
+    isBeginning: Boolean(isBeginning),
     isMultiPrimary: state !== 'offline' && !answer.isSinglePrimary,
     version: /^[\d.]+/.exec(version)?.[0] ?? version,
     group: state === 'offline' ? [] : peers.sort((a, b) => (a.name < b.name ? -1 : 1)),

@@ -30,7 +30,11 @@ export const sessionWith = ({
   password = '',
   timeoutMs = 5000,
 }: SessionWith): ConnectionOptions => ({
-  ...{ host, port: clientPort, user, password, connectTimeout: timeoutMs },
+  host,
+  port: clientPort,
+  user,
+  password,
+  connectTimeout: timeoutMs,
   // Members make their own certificates, unless they are given some.
   ssl: { rejectUnauthorized: false },
 });

@@ -63,7 +63,10 @@ export type MysqlBackupSpec = z.infer<typeof mysqlBackupSpec>;
 
 export const mysqlBackupResource = {
   ...oracleApi,
-  ...{ kind: 'Backup', plural: 'mysqlbackups', singular: 'mysqlbackup', shortNames: [] },
+  kind: 'Backup',
+  plural: 'mysqlbackups',
+  singular: 'mysqlbackup',
+  shortNames: [],
   description:
     'A backup of some databases of a MySQL cluster. It is made once, when the resource is created.',
   spec: mysqlBackupSpec,
@@ -77,11 +80,15 @@ export const mysqlBackupResource = {
   printerColumns: [
     { name: 'Cluster', type: 'string', jsonPath: '.spec.cluster.name', description: 'Whose data it is.' },
     {
-      ...{ name: 'Location', type: 'string', jsonPath: '.status.outcome.location' },
+      name: 'Location',
+      type: 'string',
+      jsonPath: '.status.outcome.location',
       description: 'The name of its file, once it is complete.',
     },
     {
-      ...{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' },
+      name: 'Age',
+      type: 'date',
+      jsonPath: '.metadata.creationTimestamp',
       description: 'Since when it exists.',
     },
   ],
@@ -92,7 +99,8 @@ export function placeOf({ storageProvider }: MysqlBackupSpec): BackupPlace['to']
   const { bucket, region, endpoint, forcePathStyle = false, credentialsSecret } = storageProvider.s3;
   return {
     s3: {
-      ...{ bucket, forcePathStyle },
+      bucket,
+      forcePathStyle,
       ...(region && { region }),
       ...(endpoint && { endpoint: urlOf(endpoint) }),
       ...(credentialsSecret && { secret: credentialsSecret.name }),

@@ -49,7 +49,8 @@ function mysqlBackup(mysql: Engine): Engine<MysqlBackupSpec, BackupFacts> {
   const { observe, steps, owned, look } = backupEngine([mysql]);
   return {
     ...backup,
-    ...{ owned, ...(look && { look }) },
+    owned,
+    ...(look && { look }),
     async observe(context) {
       const { resource } = context;
       const spec = mysqlBackupSpec.safeParse(resource?.['spec']).data;

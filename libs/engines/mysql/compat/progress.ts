@@ -31,7 +31,9 @@ export function conditionsOf({ reason, message, status }: Plan): Condition[] {
     Failed: state === 'Failed',
   };
   return Object.entries(holding).map(([type, holds]) => ({
-    ...{ type, status: holds ? 'True' : 'False' },
-    ...{ reason, message },
+    type,
+    status: holds ? 'True' : 'False',
+    reason,
+    message,
   }));
 }

@@ -27,7 +27,10 @@ function world() {
   const { signal } = new AbortController();
   const put = ({ resource }: Engine, name: string, spec: object, more: object = {}) =>
     kube.put(resourceTypeOf(resource), {
-      ...{ apiVersion: `${resource.group}/${resource.version}`, kind: resource.kind, spec, ...more },
+      apiVersion: `${resource.group}/${resource.version}`,
+      kind: resource.kind,
+      spec,
+      ...more,
       metadata: { namespace, name, creationTimestamp: createdAt, generation: 1 },
     });
   put(mysql as Engine, 'shop', { backup: { to: { claim: { name: 'c' } }, encryption: { secret: 'key' } } });
@@ -37,7 +40,9 @@ function world() {
     [labels.cluster]: 'shop',
   };
   kube.put(resourceTypes.pod, {
-    ...{ apiVersion: 'v1', kind: 'Pod', spec: { containers: [{ image: 'mysql:8.4.2' }] } },
+    apiVersion: 'v1',
+    kind: 'Pod',
+    spec: { containers: [{ image: 'mysql:8.4.2' }] },
     metadata: { namespace, name: 'shop-1', labels: { ...own, [labels.member]: 'shop-1' } },
     status: { conditions: [{ type: 'Ready', status: 'True' }] },
   });

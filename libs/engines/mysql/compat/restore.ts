@@ -29,7 +29,10 @@ export type MysqlRestoreSpec = z.infer<typeof restoreSpec>;
 
 export const mysqlRestoreResource = {
   ...oracleApi,
-  ...{ kind: 'Restore', plural: 'mysqlrestores', singular: 'mysqlrestore', shortNames: [] },
+  kind: 'Restore',
+  plural: 'mysqlrestores',
+  singular: 'mysqlrestore',
+  shortNames: [],
   description: 'Loads the databases of a Backup into a MySQL cluster that runs.',
   spec: restoreSpec,
   status: observedStatus('Scheduled, Running, Complete (the cluster has the data) or Failed.').extend(times),
@@ -37,7 +40,9 @@ export const mysqlRestoreResource = {
     { name: 'Backup', type: 'string', jsonPath: '.spec.backup.name', description: 'The backup.' },
     { name: 'Cluster', type: 'string', jsonPath: '.spec.cluster.name', description: 'Who gets its data.' },
     {
-      ...{ name: 'Completed', type: 'date', jsonPath: '.status.timeCompleted' },
+      name: 'Completed',
+      type: 'date',
+      jsonPath: '.status.timeCompleted',
       description: 'When the cluster had all of it.',
     },
   ],
@@ -96,8 +101,12 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
   const found = verified(
     facts,
     {
-      ...{ command: 'load', origin: backup.value.origin, size: undefined },
-      ...{ clusterName: name, imagePullSecrets, program: { ...program, name: loadingProgram } },
+      command: 'load',
+      origin: backup.value.origin,
+      size: undefined,
+      clusterName: name,
+      imagePullSecrets,
+      program: { ...program, name: loadingProgram },
       into: { engine, host: `${roleServiceName(name, roles.primary)}.${namespace}.svc` },
       untouched: `${name} has not got the backup`,
     },

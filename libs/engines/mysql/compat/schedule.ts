@@ -19,7 +19,9 @@ export type ScheduleSpec = z.infer<typeof scheduleSpec>;
 
 export const scheduleResource = {
   ...oracleApi,
-  ...{ kind: 'BackupSchedule', plural: 'mysqlbackupschedules', singular: 'mysqlbackupschedule' },
+  kind: 'BackupSchedule',
+  plural: 'mysqlbackupschedules',
+  singular: 'mysqlbackupschedule',
   shortNames: [],
   description: 'Creates backups of some databases of a MySQL cluster by a schedule.',
   spec: scheduleSpec,
@@ -87,7 +89,9 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
   const why = `a backup is due since ${isoSeconds(dueMs)}`;
   const noted: RecordNotes<Notes> = { uid, resourceVersion, notes: { name: subject, dueMs, generation } };
   return {
-    ...{ reason: 'Due', message: why, status },
+    reason: 'Due',
+    message: why,
+    status,
     steps: [
       { step: 'createRequest', subject, why, args: { object } satisfies CreateRequest },
       { step: 'recordNotes', why: `${why}: noted that it was asked for`, args: noted },

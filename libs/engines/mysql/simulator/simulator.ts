@@ -153,9 +153,13 @@ export function mysqlLikeness({
         })
       : [];
     return {
-      ...{ id: data.id, version: versionOf(process), isBusy: false, isBeginning: false },
+      id: data.id,
+      version: versionOf(process),
+      isBusy: false,
+      isBeginning: false,
       state: group === undefined ? 'offline' : recovering > 0 ? 'recovering' : 'online',
-      ...{ isPrimary: leads(process.name), isMultiPrimary: group?.isMultiPrimary === true },
+      isPrimary: leads(process.name),
+      isMultiPrimary: group?.isMultiPrimary === true,
       group: peers.sort((a, b) => (a.name < b.name ? -1 : 1)),
       has: group === undefined ? setOf(data.writes) : null,
       access: leads(process.name) ? structuredClone(data.access) : noAccess,

@@ -80,7 +80,10 @@ function awaited(world: World, silent: Server[]): Decided {
     action: `bring it back; or, if its data is lost for good, delete its claim and its pod: kubectl delete pvc,pod ${stuck[0]?.name}`,
   };
   return {
-    ...{ message, about: silent.map(({ name }) => name), steps, requeueAfterMs: 1000 },
+    message,
+    about: silent.map(({ name }) => name),
+    steps,
+    requeueAfterMs: 1000,
     ...(stuck.length > 0 && steps.length === 0 && { blocked }),
   };
 }

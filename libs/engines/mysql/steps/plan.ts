@@ -51,7 +51,8 @@ export function takeEvents({ primary }: World): Step[] {
 
 /** Who takes writes, and who has them, too, as the notes have it. */
 export const leaderWith = (primary: Server, followers: Server[]): NonNullable<Notes['leader']> => ({
-  ...{ name: primary.name, claim: uidOf(primary) },
+  name: primary.name,
+  claim: uidOf(primary),
   followers: Object.fromEntries(followers.map((server) => [server.name, uidOf(server)])),
 });
 

@@ -53,7 +53,8 @@ export const copying: Copying = {
     // Not the messages, nor consumers that end when nobody uses them: they may be gone in a restored cluster, too.
     const lasting = streams.flatMap(({ consumers }) => consumers).filter((each) => !each.inactive_threshold);
     return {
-      ...{ version, from: 'the leaders of its streams' },
+      version,
+      from: 'the leaders of its streams',
       parts: [...snapshots, part(streamsFile, () => [Buffer.from(JSON.stringify(streams))])],
       counts: async () => ({ streams: streams.length, consumers: lasting.length }),
     };

@@ -90,7 +90,10 @@ export function connectMember(ip: string, signal: AbortSignal): Member {
         return { id, name, ...(unheardMs > silentAfterMs && { silentSinceMs }) };
       });
       return {
-        ...{ isCurrent: health.ok, isLed: leader !== '', startedAtMs: Date.parse(server.body.start), voters },
+        isCurrent: health.ok,
+        isLed: leader !== '',
+        startedAtMs: Date.parse(server.body.start),
+        voters,
         ...(health.body.error && { complaint: health.body.error }),
         ...(config && storage > 0 && storage >= fullShare * config.max_storage && { isAtLimit: true }),
         ...(others && { peers: [{ id: peer, name: leader }, ...others] }),

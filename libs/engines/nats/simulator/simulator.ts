@@ -19,11 +19,15 @@ export function natsLikeness(process: Process, running: Process[]): Member {
   settle(voters);
   return {
     look: async () => ({
-      ...{ isCurrent: isLed, isLed, startedAtMs: 1 + running.indexOf(process), voters: voters.length },
+      isCurrent: isLed,
+      isLed,
+      startedAtMs: 1 + running.indexOf(process),
+      voters: voters.length,
       ...(isLed &&
         process.name === heard[0] && {
           peers: voters.map((each) => ({
-            ...{ id: each, name: each },
+            id: each,
+            name: each,
             ...(!heard.includes(each) && { silentSinceMs: 0 }),
           })),
         }),

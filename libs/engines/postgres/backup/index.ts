@@ -103,7 +103,9 @@ async function spareOf(
 }
 
 const optionsFor = (host: string, { password, tls, signal }: Access): MemberOptions => ({
-  ...{ timeoutMs: answerTimeoutMs, signal, password },
+  timeoutMs: answerTimeoutMs,
+  signal,
+  password,
   tls: tls && { authority: tls.authority, name: host },
 });
 

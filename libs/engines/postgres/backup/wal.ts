@@ -101,7 +101,8 @@ async function nextPlace(source: Client, last: LogPlace | undefined) {
   const history = present.timeline === 1 ? '' : (await read(present.timeline)).toString();
   const { place, isBegun } = nextIn(history, present, last);
   return {
-    ...{ place, isCurrent: place.timeline === present.timeline },
+    place,
+    isCurrent: place.timeline === present.timeline,
     ...(isBegun && { history: await read(place.timeline) }),
   };
 }

@@ -140,7 +140,10 @@ export function postgresLikeness({
     return {
       ...(isPrimary && isGiving && { obstacles: [...obstacles] }),
       ...(data.isGetting && { uncopied: 0 }),
-      ...{ id, isPrimary, isLinked: !isPrimary && isLinked, restartFor: [] },
+      id,
+      isPrimary,
+      isLinked: !isPrimary && isLinked,
+      restartFor: [],
       version: process.image.split(':').at(-1) ?? '',
       follows: isPrimary ? null : data.follows,
       isSecured: !isPrimary && data.isSecured,
@@ -251,7 +254,8 @@ export function postgresLikeness({
   };
 
   return {
-    ...{ connect, obstacles },
+    connect,
+    obstacles,
     hasAccess: (is) => all().some((each) => isLeading(each) && is(each.data.access)),
     violations: () => violations,
     isWhole: (replicas) => all().some((each) => isLeading(each) && copiesOf(each).length === replicas),
@@ -263,17 +267,28 @@ export function postgresLikeness({
       const isNew = dataOf(disk) === undefined;
       const major = Number.parseInt(image.split(':').at(-1) ?? '', 10);
       disk['data'] ??= {
-        ...{ writes: [], timeline: 1, left: {}, isReplica: !isFirst, follows: null },
+        writes: [],
+        timeline: 1,
+        left: {},
+        isReplica: !isFirst,
+        follows: null,
         isSecured: false,
-        ...{ confirming: nobody, isAnew: !isFirst, access: structuredClone(noAccess) },
-        ...{ isGetting: isSuccessor, major },
+        confirming: nobody,
+        isAnew: !isFirst,
+        access: structuredClone(noAccess),
+        isGetting: isSuccessor,
+        major,
       } satisfies Data;
       const data = disk['data'] as Data;
       if (data.major !== major) return `database files are incompatible with server: ${data.major}`;
       const isLinked = disk['isLinked'] === true;
       delete disk['isLinked'];
       servers.set(name, {
-        ...{ process, data, id: `run-${++given}`, isLinked, awaitedTicks: 0 },
+        process,
+        data,
+        id: `run-${++given}`,
+        isLinked,
+        awaitedTicks: 0,
         isWaiting: data.isAnew || (isNew && !isFirst),
         tls: pod && hearingOf(pod),
       });
@@ -284,9 +299,17 @@ export function postgresLikeness({
       if (!said?.ok) return undefined;
       const { isPrimary, follows, isSecured, isLinked, confirming, access, uncopied, version } = said.value;
       const data: Data = {
-        ...{ writes: [], timeline: 1, left: {}, isReplica: !isPrimary, follows, isSecured, confirming },
-        ...{ access: structuredClone(access), isAnew: false },
-        ...{ isGetting: uncopied !== undefined, major: Number.parseInt(version, 10) },
+        writes: [],
+        timeline: 1,
+        left: {},
+        isReplica: !isPrimary,
+        follows,
+        isSecured,
+        confirming,
+        access: structuredClone(access),
+        isAnew: false,
+        isGetting: uncopied !== undefined,
+        major: Number.parseInt(version, 10),
       };
       return { data, isLinked };
     },

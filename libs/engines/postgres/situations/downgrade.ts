@@ -58,10 +58,13 @@ export const goingBack: Situation<World> = {
       };
     const { before: _before, leader: last, ...rest } = notes;
     const after = {
-      ...{ ...rest, version: before.version, leader: { ...before.leader, followers: {} } },
+      ...rest,
+      version: before.version,
+      leader: { ...before.leader, followers: {} },
       // Its servers still keep their log for it.
       successor: {
-        ...{ number: memberNumber(cluster.name, last?.name ?? '') ?? 0, version: notes.version },
+        number: memberNumber(cluster.name, last?.name ?? '') ?? 0,
+        version: notes.version,
         of: before.leader.claim,
       },
     };

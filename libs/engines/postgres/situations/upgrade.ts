@@ -95,9 +95,13 @@ export const succeeding: Situation<World> = {
     const { name, claim, timeline = 1 } = notes.leader;
     const { upgradingFrom: _from, ...rest } = withoutSuccessor(world);
     const after = {
-      ...{ ...rest, version: noted.version, leader: leaderAt(successor, 1) },
+      ...rest,
+      version: noted.version,
+      leader: leaderAt(successor, 1),
       before: {
-        ...{ members: servers.map(({ number }) => number), version: template.version, atMs: nowMs },
+        members: servers.map(({ number }) => number),
+        version: template.version,
+        atMs: nowMs,
         leader: { name, claim, timeline },
       },
     };
@@ -256,7 +260,8 @@ export const upgrading: Situation<World> = {
     if (againMs > 0)
       return {
         message: `${name} did not take over within ${takingMs / 1000} s, and tries it again in ${Math.ceil(againMs / 60_000)} min`,
-        ...{ ...waits, requeueAfterMs: againMs },
+        ...waits,
+        requeueAfterMs: againMs,
       };
     const why = `${name} has all tables: it is to take over`;
     const taking = { ...notes, successor: { ...notes.successor, takingAtMs: world.nowMs } };

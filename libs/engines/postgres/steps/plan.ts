@@ -17,7 +17,10 @@ export function noteLeader(world: World, leader: Leader, why: string): Step[] {
 
 /** As the notes have it when it begins to lead: nobody else is known to have its data. */
 export const leaderAt = ({ name, claim }: Server, timeline: number): Leader => ({
-  ...{ name, claim: claim?.uid ?? '', followers: {}, timeline },
+  name,
+  claim: claim?.uid ?? '',
+  followers: {},
+  timeline,
 });
 
 /** Who confirms writes, by the notes. None does where nobody may take over. */
@@ -31,7 +34,9 @@ export const confirmationsFor = (members: number, names: string[]): number =>
   Math.min(Math.max(1, Math.floor(members / 2)), names.length);
 
 export const turnAway = (server: Living, why: string): Step => ({
-  ...{ step: 'turnAway', subject: server.name, why },
+  step: 'turnAway',
+  subject: server.name,
+  why,
   args: processOf(server),
 });
 
@@ -126,6 +131,9 @@ export function without(world: World, server: Server): Step[] {
 }
 
 export const restart = (server: Living, why: string): Step => ({
-  ...{ step: 'restart', subject: server.name, why, disruptive: true },
+  step: 'restart',
+  subject: server.name,
+  why,
+  disruptive: true,
   args: processOf(server),
 });

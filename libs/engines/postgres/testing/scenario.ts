@@ -31,7 +31,9 @@ export async function storyOf(
   const type = resourceTypeOf(engine.resource);
   const { namespace, name } = key;
   node.kube.put(type, {
-    ...{ apiVersion: `${type.group}/${type.version}`, kind: type.kind, spec: postgresSpec.parse(given) },
+    apiVersion: `${type.group}/${type.version}`,
+    kind: type.kind,
+    spec: postgresSpec.parse(given),
     metadata: { namespace, name, uid: 'uid-of-the-resource', annotations: {} },
   });
   const { signal } = new AbortController();
@@ -63,7 +65,8 @@ export async function storyOf(
     if (!resource) throw new Error('the resource is gone');
     const { metadata } = resource;
     node.kube.put(type, {
-      ...{ ...resource, spec: postgresSpec.parse(spec) },
+      ...resource,
+      spec: postgresSpec.parse(spec),
       metadata: { ...metadata, annotations: { ...metadata.annotations, ...annotations } },
     });
   }

@@ -126,7 +126,9 @@ async function at<Result>(
   run: (node: RedisNode) => Promise<Result>,
 ): Promise<Result> {
   const node = connectRedis(host, {
-    ...{ timeoutMs: answerTimeoutMs, signal, password },
+    timeoutMs: answerTimeoutMs,
+    signal,
+    password,
     tls: tls && { authority: tls.authority, name: host },
   });
   try {

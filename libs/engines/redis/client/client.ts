@@ -91,8 +91,13 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
   const redis = new Redis({
     ...(password !== undefined && { password, ...(username && { username }) }),
     ...(tls && { tls: tlsOptions(tls) }),
-    ...{ host: ip, port, lazyConnect: true, connectTimeout: timeoutMs },
-    ...{ commandTimeout: timeoutMs, retryStrategy: () => null, maxRetriesPerRequest: 0 },
+    host: ip,
+    port,
+    lazyConnect: true,
+    connectTimeout: timeoutMs,
+    commandTimeout: timeoutMs,
+    retryStrategy: () => null,
+    maxRetriesPerRequest: 0,
     // A server with no connection left says so and closes. A second write would fail before that is read.
     disableClientInfo: true,
   });
@@ -239,7 +244,8 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     async secure(isSecure) {
       const value = isSecure ? 'yes' : 'no';
       const settings = {
-        ...{ 'tls-cluster': value, 'tls-replication': value },
+        'tls-cluster': value,
+        'tls-replication': value,
         'cluster-preferred-endpoint-type': isSecure ? 'hostname' : 'ip',
       };
       // Only for another one of these, Redis 7.0 thinks again of the ports that it tells clients of itself. A node that has started

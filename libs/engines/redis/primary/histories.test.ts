@@ -45,7 +45,9 @@ const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
         .kept(resourceTypes.pod)
         .filter(({ metadata }) => metadata.labels?.[labels.role] === 'primary');
     return {
-      ...{ engine: redis.connectedTo(likeness.connect, node.nowMs) as Engine, node, spec },
+      engine: redis.connectedTo(likeness.connect, node.nowMs) as Engine,
+      node,
+      spec,
       annotations: isRestored ? restoredFrom : {},
       violations: () => [
         ...likeness.violations(),

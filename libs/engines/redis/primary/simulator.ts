@@ -152,14 +152,22 @@ export function groupLikeness({
     const { id, follows, history, offset, needsCopies, isLinked, linkedTick, process } = server;
     const isPrimary = follows === null;
     return {
-      ...{ id, follows, isLinked, isElectable: false, moving: [], reaches: [], lost: [] },
+      id,
+      follows,
+      isLinked,
+      isElectable: false,
+      moving: [],
+      reaches: [],
+      lost: [],
       version: process.image.split(':').at(-1) ?? '',
       isWhole: isPrimary || isLinked,
       ...(server.isSecure && { isSecure: true as const }),
       of: follows,
       slots: isPrimary ? [[0, slotCount - 1]] : [],
       copy: {
-        ...{ history, needsCopies, offset: isPrimary || isLinked ? null : offset },
+        history,
+        needsCopies,
+        offset: isPrimary || isLinked ? null : offset,
         isApart: !isPrimary && !isLinked && ticks - linkedTick > missedTicks + 1,
       },
     };
@@ -173,7 +181,10 @@ export function groupLikeness({
     };
     const begin = (server: Server) =>
       Object.assign(server, {
-        ...{ follows: null, isLinked: false, before: server.history, history: `history-${++given}` },
+        follows: null,
+        isLinked: false,
+        before: server.history,
+        history: `history-${++given}`,
       });
     return {
       ...refusing(
@@ -247,12 +258,17 @@ export function groupLikeness({
       if (data.copiesAt === process.ip && primary) primary.needsCopies = false;
       data.copiesAt = undefined;
       servers.set(name, {
-        ...{ process, disk: data, id: said?.id ?? `run-${++given}`, isSecure: isSecure(process.tls) },
+        process,
+        disk: data,
+        id: said?.id ?? `run-${++given}`,
+        isSecure: isSecure(process.tls),
         follows: said ? said.follows : nobody[0],
         needsCopies: said?.copy?.needsCopies ?? false,
         history: said?.copy?.history ?? `history-${++given}`,
         offset: said?.copy?.offset ?? 0,
-        ...{ isLinked: said?.isLinked ?? false, linkedTick: ticks, copiedTick: ticks },
+        isLinked: said?.isLinked ?? false,
+        linkedTick: ticks,
+        copiedTick: ticks,
       });
       return undefined;
     },

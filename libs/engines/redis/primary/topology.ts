@@ -61,7 +61,11 @@ export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; r
   const ring: Ring = {
     nodes: found,
     anchor: found.find(isServer),
-    ...{ apart: [], idle: [], free: [], isAgreed: true, hidden: 0 },
+    apart: [],
+    idle: [],
+    free: [],
+    isAgreed: true,
+    hidden: 0,
     shards: primary ? [{ primary, replicas }] : [],
     // One that does not answer us may well serve.
     isWhole: isLeading(primary) || heardBy(primary, replicas) !== undefined,

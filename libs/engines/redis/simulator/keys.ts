@@ -36,7 +36,14 @@ export interface Node {
 
 /** What one keeps that has just begun. */
 export const newNode = (id: string, name: string, keys: State['keys'] = {}): State => ({
-  ...{ id, name, keys, of: null, follows: null, peers: {}, forgotten: {}, moving: {} },
+  id,
+  name,
+  keys,
+  of: null,
+  follows: null,
+  peers: {},
+  forgotten: {},
+  moving: {},
   claimed: Object.keys(keys).map(Number),
 });
 

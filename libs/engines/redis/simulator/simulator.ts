@@ -272,8 +272,11 @@ export function redisLikeness(backupShards = 0): RedisLikeness {
       state.follows = state.peers[state.of ?? '']?.ip ?? null;
       known.set(state.id, state);
       const node: Node = {
-        ...{ process, state, isSecure: isSecure(process.tls) },
-        ...{ isLinked: false, linkedTick: undefined },
+        process,
+        state,
+        isSecure: isSecure(process.tls),
+        isLinked: false,
+        linkedTick: undefined,
       };
       nodes.set(name, node);
       if (disk['isAdopted'] === undefined) return undefined;

@@ -30,9 +30,12 @@ export function inItsKind<Where extends AnyWorld<RedisSpec, RedisSaid>>(
   const kept: RedisSpec = { ...spec, shards: present };
   const { version, config } = template;
   return {
-    ...{ ...world, askedShards, spec: kept },
+    ...world,
+    askedShards,
+    spec: kept,
     template: {
-      ...{ ...redisRules.template(kept), version },
+      ...redisRules.template(kept),
+      version,
       ...(config && { config: { ...config, text: present === 1 ? forPrimary(config.text) : config.text } }),
     },
   };

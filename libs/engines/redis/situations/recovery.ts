@@ -64,7 +64,7 @@ export const shardsDown: RedisSituation = {
       (lost.length > 0 && lostRule(world, lost)) ||
       (down.length * 2 >= ring.shards.length && majorityRule(down)) ||
       down.map(heirRule).find((rule) => rule !== undefined);
-    return { ...{ message, about: names, requeueAfterMs: 1000 }, ...(blocked && { blocked }) };
+    return { message, about: names, requeueAfterMs: 1000, ...(blocked && { blocked }) };
   },
 };
 

@@ -150,8 +150,10 @@ export function heldBack(world: World, pod: PodFact, renewal: Renewal): Decided 
   if (!blocked) return undefined;
   const action = `set spec.replicas to ${world.spec.replicas + 1}: a new replica gets its data and takes over. When all is well, set it back`;
   return {
-    ...{ message: blocked.evidence, about: [pod.name] },
-    ...{ blocked: { ...blocked, action }, requeueAfterMs: 10_000 },
+    message: blocked.evidence,
+    about: [pod.name],
+    blocked: { ...blocked, action },
+    requeueAfterMs: 10_000,
   };
 }
 

@@ -31,7 +31,9 @@ export function fillSlots(primaries: LivingNode[], free: Range[], why: string): 
 export function assignSlots(primaries: LivingNode[], shares: Range[][], why: string): Step {
   const args: AssignSlots = {
     primaries: primaries.map(({ name, id, pod }, index) => ({
-      ...{ name, id, ip: pod.ip ?? '' },
+      name,
+      id,
+      ip: pod.ip ?? '',
       slots: shares[index] ?? [],
     })),
   };
@@ -83,7 +85,8 @@ export function moveSlots(
 /** Take the member away only where it still has no slots, and all primaries find all slots served. */
 export const spared = ({ shards }: Ring, { id, pod }: Node): Spared => ({
   spared: {
-    ...{ id, ip: pod?.ip ?? null },
+    id,
+    ip: pod?.ip ?? null,
     asked: shards.flatMap(({ primary }) => (primary.id === id ? [] : (primary.pod?.ip ?? []))),
   },
 });

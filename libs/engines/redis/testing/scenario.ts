@@ -73,7 +73,9 @@ export async function storyOf(
   }
 
   const story = {
-    ...{ node, likeness, pass },
+    node,
+    likeness,
+    pass,
     /** With one shard: the primary takes writes, and so many replicas copy it. */
     isWhole: group.isWhole,
     pods: () => node.kube.kept(resourceTypes.pod),

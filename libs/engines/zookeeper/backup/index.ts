@@ -44,7 +44,9 @@ export const copying: Copying = {
     const transaction = await catchUp(host, access);
     const counter = countNodes();
     return {
-      ...{ version, revision: String(transaction), from: host.split('.')[0] ?? host },
+      version,
+      revision: String(transaction),
+      from: host.split('.')[0] ?? host,
       parts: [
         {
           name: `${prefix}${transaction.toString(16)}`,
@@ -137,7 +139,11 @@ async function* counted(blocks: AsyncIterable<Uint8Array>, counter: NodeCounter)
 
 async function* snapshotOf(host: string, { password = '', tls, signal }: Access): AsyncGenerator<Uint8Array> {
   const options = {
-    ...{ host, port: ports.admin, path: '/commands/snapshot?streaming=true', signal, agent: false },
+    host,
+    port: ports.admin,
+    path: '/commands/snapshot?streaming=true',
+    signal,
+    agent: false,
     headers: { Authorization: `digest super:${password}` },
   } as const;
   // An `import` of it would load Node's own undici into every service.

@@ -21,8 +21,14 @@ export interface Reply {
 
 /** The types of requests. */
 export const types = {
-  ...{ create: 1, delete: 2, getData: 4, getChildren: 8, sync: 9, reconfigure: 16 },
-  ...{ authenticate: 100, close: -11 },
+  create: 1,
+  delete: 2,
+  getData: 4,
+  getChildren: 8,
+  sync: 9,
+  reconfigure: 16,
+  authenticate: 100,
+  close: -11,
 };
 
 /** Of the reply to an authentication, whatever number it had. */

@@ -130,7 +130,10 @@ export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map
     start(process) {
       const [id = '', , ...lines] = process.command.slice(4);
       process.disk['data'] ??= {
-        ...{ id, voters: namesIn(lines), configuration: 0, writes: [] },
+        id,
+        voters: namesIn(lines),
+        configuration: 0,
+        writes: [],
       } satisfies Data;
       const data = dataOf(process.disk) as Data;
       // Of one that was observed: it goes on.

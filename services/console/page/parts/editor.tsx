@@ -36,8 +36,10 @@ export function Editor({ initial, kind, changed }: EditorProps) {
     };
     const problems = ({ state: { doc } }: EditorView) =>
       problemsIn(doc.toString(), kind).map(({ from, to, message }) => ({
-        ...{ from: Math.min(from, doc.length), to: Math.min(to, doc.length) },
-        ...{ message, severity: 'error' as const },
+        from: Math.min(from, doc.length),
+        to: Math.min(to, doc.length),
+        message,
+        severity: 'error' as const,
       }));
     const view = new EditorView({
       doc: initial,

@@ -85,7 +85,8 @@ function placesIn(members: readonly Member[], width: number, card: Card): Layout
   return [
     { member: head, x: isListed ? 0 : ((others.length - 1) * across) / 2, y: 0, isListed: false },
     ...others.map((member, index) => ({
-      ...{ member, isListed },
+      member,
+      isListed,
       ...(isListed
         ? { x: indent + gap, y: (index + 1) * down }
         : { x: index * across, y: card.height + drop }),

@@ -55,10 +55,21 @@ const nodeTypes = {
 
 /** It is a picture on a page that scrolls, and no canvas. */
 const still = {
-  ...{ nodesDraggable: false, nodesConnectable: false, nodesFocusable: false, edgesFocusable: false },
-  ...{ elementsSelectable: false, panOnDrag: false, zoomOnScroll: false, zoomOnPinch: false },
-  ...{ zoomOnDoubleClick: false, preventScrolling: false, proOptions: { hideAttribution: true } },
-  ...{ deleteKeyCode: null, selectionKeyCode: null, panActivationKeyCode: null, zoomActivationKeyCode: null },
+  nodesDraggable: false,
+  nodesConnectable: false,
+  nodesFocusable: false,
+  edgesFocusable: false,
+  elementsSelectable: false,
+  panOnDrag: false,
+  zoomOnScroll: false,
+  zoomOnPinch: false,
+  zoomOnDoubleClick: false,
+  preventScrolling: false,
+  proOptions: { hideAttribution: true },
+  deleteKeyCode: null,
+  selectionKeyCode: null,
+  panActivationKeyCode: null,
+  zoomActivationKeyCode: null,
 };
 
 /** The members in their groups. An arrow is the way of the data: from who is followed to who follows. */
@@ -97,15 +108,13 @@ export function Members({ members, ask }: { members: readonly Member[]; ask(obje
     const colour = isLate ? 'var(--warning)' : 'var(--line)';
     return [
       {
-        ...{
-          id: name,
-          source: follows,
-          target: name,
-          sourceHandle: handle,
-          targetHandle: handle,
-          type: 'smoothstep',
-        },
-        ...{ pathOptions: { offset: 10, borderRadius: 8 } },
+        id: name,
+        source: follows,
+        target: name,
+        sourceHandle: handle,
+        targetHandle: handle,
+        type: 'smoothstep',
+        pathOptions: { offset: 10, borderRadius: 8 },
         ariaLabel: `${name} follows ${follows}`,
         markerEnd: { type: MarkerType.ArrowClosed, color: colour, width: 14, height: 14 },
         style: { stroke: colour, strokeWidth: 1.5, ...(isLate && { strokeDasharray: '4 4' }) },

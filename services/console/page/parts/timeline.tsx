@@ -23,8 +23,15 @@ const letterWidth = 6.6;
 const momentLibrary = (vis as unknown as { moment(date: unknown): { utc(): never } }).moment;
 
 const options: vis.TimelineOptions = {
-  ...{ stack: false, selectable: false, showCurrentTime: false, orientation: 'top', zoomMin: 50 },
-  ...{ margin: { item: 7, axis: 7 }, groupHeightMode: 'fixed', preferZoom: true, showMajorLabels: false },
+  stack: false,
+  selectable: false,
+  showCurrentTime: false,
+  orientation: 'top',
+  zoomMin: 50,
+  margin: { item: 7, axis: 7 },
+  groupHeightMode: 'fixed',
+  preferZoom: true,
+  showMajorLabels: false,
   moment: (date: unknown) => momentLibrary(date).utc(),
   format: {
     minorLabels: {

@@ -154,7 +154,8 @@ function withoutHeir(world: World, name: string, obstacle: string): Decided {
 /** It may never return: then a person can choose one of the others, if any is there. */
 const waitFor = (world: World, { name }: Node, message: string): Decided => ({
   ...(world.ring.nodes.some(isServer) ? chosenByPerson(world, message) : { message }),
-  ...{ about: [name], requeueAfterMs: 1000 },
+  about: [name],
+  requeueAfterMs: 1000,
 });
 
 /** A label that only a person can have put there says who leads; where the notes were lost, it is that of before. */

@@ -39,7 +39,9 @@ export function lead(world: World, node: Server, why: string): Step[] {
 }
 
 export const turnAway = (node: Server, why: string): Step => ({
-  ...{ step: 'turnAway', subject: node.name, why },
+  step: 'turnAway',
+  subject: node.name,
+  why,
   args: processOf(node),
 });
 
