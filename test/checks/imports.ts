@@ -58,6 +58,9 @@ const mayImport: Record<string, string[]> = {
   'services/console/page': ['libs', 'services/console/model'],
   'services/console/model': ['libs'],
   'services/console': ['libs', 'libs/service/cache.ts'],
+  // The reference lists the commands and metrics that the services really have.
+  'deploy/docs/cli.ts': ['libs', 'deploy', 'services/cli/program.ts'],
+  'deploy/docs/metrics.ts': ['libs', 'deploy', 'services/watcher', 'services/worker', 'services/observer'],
   deploy: [
     'libs',
     'services/cli/toolchain',
