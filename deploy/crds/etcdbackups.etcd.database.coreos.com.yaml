@@ -22,7 +22,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: "Backups of a cluster of etcd, wherever that runs: one, or one after another."
+          description: One-off or periodic backups of an etcd cluster, wherever it runs.
           type: object
           required:
             - spec
@@ -39,22 +39,22 @@ spec:
               type: object
               properties:
                 s3:
-                  description: Amazon S3, or a store that speaks as it does.
+                  description: Amazon S3 or S3-compatible object storage.
                   type: object
                   properties:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     awsSecret:
-                      description: "The name of a Secret: credentials and config, as the files of the AWS tools are. Without it, the
-                        surroundings let us in."
+                      description: "Name of a Secret: credentials and config, in the format of the AWS CLI files. If unset, ambient
+                        credentials are used."
                       type: string
                     endpoint:
-                      description: The address of a store that speaks as Amazon's does.
+                      description: Endpoint URL of S3-compatible object storage.
                       type: string
                     forcePathStyle:
-                      description: Whether the bucket is named in the path and not in the host name.
+                      description: "Use path-style addressing: the bucket is in the URL path, not in the host name."
                       type: boolean
                   required:
                     - path
@@ -65,9 +65,9 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     absSecret:
-                      description: "The name of a Secret: storage-account, storage-key and, if it is not the public one, cloud."
+                      description: "Name of a Secret: storage-account, storage-key and, outside the public Azure cloud, cloud."
                       type: string
                     endpoint:
                       description: The store's address, where it is not Azure's own.
@@ -81,9 +81,9 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     gcpSecret:
-                      description: "The name of a Secret: access-token or credentials.json. Without it, the surroundings let us in."
+                      description: "Name of a Secret: access-token or credentials.json. If unset, ambient credentials are used."
                       type: string
                     endpoint:
                       description: The store's address, where it is not Google's own.
@@ -97,12 +97,12 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     ossSecret:
-                      description: "The name of a Secret: accessKeyID and accessKeySecret."
+                      description: "Name of a Secret: accessKeyID and accessKeySecret."
                       type: string
                     endpoint:
-                      description: The address of its region; that of Hangzhou, if absent.
+                      description: Endpoint URL of the region. Defaults to Hangzhou.
                       type: string
                   required:
                     - path
@@ -112,7 +112,7 @@ spec:
                   items:
                     type: string
                     minLength: 1
-                  description: The addresses of members of one cluster, e.g. "http://example-client:2379".
+                  description: Client URLs of members of one cluster, e.g. "http://example-client:2379".
                 storageType:
                   type: string
                   enum:
@@ -120,29 +120,29 @@ spec:
                     - ABS
                     - GCS
                     - OSS
-                  description: Which of s3, abs, gcs and oss says where it is.
+                  description: Selects which of s3, abs, gcs and oss applies.
                 clientTLSSecret:
-                  description: "With what to come to members: etcd-client.crt, etcd-client.key and etcd-client-ca.crt."
+                  description: Secret with the client TLS files etcd-client.crt, etcd-client.key and etcd-client-ca.crt.
                   type: string
                 backupPolicy:
-                  description: When backups are made, and how many stay.
+                  description: Backup interval and retention.
                   type: object
                   properties:
                     timeoutInSecond:
                       default: 0
-                      description: "How long an attempt may take; 0: as long as it needs."
+                      description: Timeout of one attempt, in seconds. 0 means no timeout.
                       type: integer
                       minimum: 0
                       format: int64
                     backupIntervalInSecond:
                       default: 0
-                      description: "A backup is made each time that this has passed; 0: once, and now."
+                      description: Interval between backups, in seconds. 0 takes a single backup now.
                       type: integer
                       minimum: 0
                       format: int64
                     maxBackups:
                       default: 0
-                      description: "So many of those made again and again stay; 0: all."
+                      description: Number of periodic backups to retain. 0 retains all.
                       type: integer
                       minimum: 0
                       format: int64
@@ -153,84 +153,84 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: Complete (it was kept, and read back) or Failed.
+                        description: Complete (stored and read back) or Failed.
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 succeeded:
-                  description: Whether the last backup was made.
+                  description: Whether the last backup succeeded.
                   type: boolean
                 Reason:
-                  description: Why it was not.
+                  description: Why the last backup failed.
                   type: string
                 etcdVersion:
-                  description: The version of etcd that the last one was made with.
+                  description: etcd version at the last backup.
                   type: string
                 etcdRevision:
-                  description: The revision that it has at least.
+                  description: The last backup contains at least this revision.
                   type: integer
                   format: int64
                 lastSuccessDate:
-                  description: When it was complete.
+                  description: Completion time of the last successful backup.
                   type: string
       subresources:
         status: {}
@@ -238,8 +238,8 @@ spec:
         - name: Succeeded
           type: boolean
           jsonPath: .status.succeeded
-          description: Whether the last backup was made.
+          description: Whether the last backup succeeded.
         - name: Last
           type: date
           jsonPath: .status.lastSuccessDate
-          description: When the last one was complete.
+          description: Completion time of the last successful backup.

@@ -23,7 +23,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A cluster of etcd, the consistent key-value store, kept running by Quorate.
+          description: An etcd cluster managed by Quorate.
           type: object
           required:
             - spec
@@ -43,30 +43,31 @@ spec:
                   type: integer
                   minimum: 1
                   maximum: 7
-                  description: "The number of members wanted, 1 to 7. Odd numbers survive more: 3 lose one, 5 lose two."
+                  description: "Desired number of members, 1 to 7. Prefer an odd number: 3 tolerate one failure, 5 tolerate
+                    two."
                   format: int32
                 repository:
                   default: quay.io/coreos/etcd
-                  description: The image of the members without its tag; the tag is "v" and the version.
+                  description: Container image, without the tag. The tag is v<version>.
                   type: string
                 version:
                   default: 3.6.14
-                  description: The version of etcd, e.g. "3.6.14".
+                  description: etcd version, e.g. "3.6.14".
                   type: string
                   pattern: ^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
                 backup:
                   type: object
@@ -75,28 +76,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -108,16 +110,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -129,48 +131,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -178,12 +179,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -191,80 +192,79 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 storage:
-                  description: Of the claims that are made by pod.persistentVolumeClaimSpec.
+                  description: Settings for the PVCs created from pod.persistentVolumeClaimSpec.
                   type: object
                   properties:
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 config:
-                  description: "Settings of etcd, by the names of its flags, e.g. {quota-backend-bytes: 8589934592}. A change
-                    restarts one member after another."
+                  description: "etcd settings by flag name, e.g. {quota-backend-bytes: 8589934592}. A change causes a rolling
+                    restart."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 TLS:
-                  description: Members speak TLS, with certificates that you give. Use tls to have them made.
+                  description: Enables TLS with certificates that you provide. To have certificates issued, use spec.tls.
                   type: object
                   properties:
                     static:
-                      description: Secrets of this namespace.
+                      description: TLS Secrets, in the same namespace.
                       type: object
                       properties:
                         member:
-                          description: What members have.
+                          description: TLS Secrets of the members.
                           type: object
                           properties:
                             peerSecret:
-                              description: "Between members: peer.crt, peer.key and peer-ca.crt."
+                              description: Secret for peer TLS, with peer.crt, peer.key and peer-ca.crt.
                               type: string
                               minLength: 1
                             serverSecret:
-                              description: "For clients: server.crt, server.key and server-ca.crt, which checks the certificates of
-                                clients."
+                              description: Secret for serving clients, with server.crt, server.key and server-ca.crt, the CA that verifies
+                                client certificates.
                               type: string
                               minLength: 1
                         operatorSecret:
-                          description: "With which Quorate comes to members: etcd-client.crt, etcd-client.key and etcd-client-ca.crt. It
-                            goes with serverSecret."
+                          description: Secret that Quorate uses to connect to members, with etcd-client.crt, etcd-client.key and
+                            etcd-client-ca.crt. Set it together with serverSecret.
                           type: string
                           minLength: 1
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app", "etcd_…", "app.kubernetes.io/managed-by",
-                        "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app", "etcd_…", "app.kubernetes.io/managed-by",
+                        "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -274,7 +274,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -284,8 +284,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -295,8 +295,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -311,7 +310,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -319,7 +318,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -329,14 +328,14 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     etcdEnv:
-                      description: Environment of the etcd container; ETCD_… variables configure etcd where Quorate sets no flag.
+                      description: Environment variables of the etcd container. ETCD_… variables apply where Quorate sets no flag.
                       type: array
                       items:
                         type: object
@@ -344,112 +343,112 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     persistentVolumeClaimSpec:
-                      description: A claim of this spec is made for each member, and a member whose pod is lost returns with its
-                        data. Without it a member lives as long as its pod.
+                      description: Spec of each member's PVC. With it, a member keeps its data when its pod is lost. If unset, the
+                        member is lost with its pod.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     busyboxImage:
-                      description: Accepted for compatibility; no init container is needed, so it is not used.
+                      description: Ignored, and accepted for compatibility. No init container is needed.
                       type: string
                     DNSTimeoutInSecond:
-                      description: Accepted for compatibility; etcd itself waits for its name to resolve, so it is not used.
+                      description: Ignored, and accepted for compatibility. etcd itself waits for its name to resolve.
                       type: integer
                       minimum: 0
                       format: int64
                     ClusterDomain:
-                      description: Appended to the members' names, e.g. "cluster.local" for
+                      description: DNS suffix of the member names, e.g. "cluster.local" for
                         <member>.<cluster>.<namespace>.svc.cluster.local.
                       type: string
                       pattern: ^[a-z0-9.-]*$
-                  description: How the pods of the members are made. A change reaches running members one after another, as an
-                    upgrade does; resources without a restart where Kubernetes can resize a pod. Of fewer than
-                    three members none is taken away for it, and the condition SpecApplied says what you can
-                    do.
+                  description: Settings of the member pods. A change causes a rolling update. Resources change without a restart
+                    where Kubernetes supports in-place resize. With fewer than three members, no member is
+                    taken down for a change, and the condition SpecApplied lists your options.
               required:
                 - size
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating,
-                          ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed,
-                          CertificateExpiring or CertificateMissing). SurvivesNodeLoss, SurvivesZoneLoss:
-                          False names the node or zone whose loss would stop it. VersionSupported: False if
-                          the version is end of life. Returned: it began with the data of a deleted cluster of
-                          its name. Blocked: Quorate cannot or will not go on (a rule of its own, or
-                          QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing)."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem (DatabaseFull, DataCorrupt, NodeNotReady,
+                          PodTerminating, ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing,
+                          PodFailed, CertificateExpiring or CertificateMissing). SurvivesNodeLoss,
+                          SurvivesZoneLoss: False names the node or zone whose loss would stop the cluster.
+                          VersionSupported: False if the version is end of life. Returned: the cluster started
+                          from the data of a deleted cluster of the same name. Blocked: Quorate cannot or will
+                          not proceed (one of its own rules, or QuotaExceeded, AdmissionRefused,
+                          WebhookFailed, SpecUnfit, Refused or Failing)."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until all first members answer; Failed while quorum is lost; else Running.
+                  description: Creating until all initial members respond, Failed while quorum is lost, otherwise Running.
                   type: string
                   enum:
                     - Creating
@@ -459,39 +458,39 @@ spec:
                   description: Why the phase is Failed.
                   type: string
                 controlPaused:
-                  description: Whether Quorate leaves the cluster alone because spec.paused asks it to.
+                  description: Whether spec.paused has paused reconciliation.
                   type: boolean
                 size:
-                  description: The number of voting members that etcd itself lists.
+                  description: Number of voting members in etcd's member list.
                   type: integer
                   format: int64
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
                 clientPort:
-                  description: The port for clients.
+                  description: Client port.
                   type: integer
                   format: int64
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that answer and reach quorum.
+                      description: Members that respond and have quorum.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not answer, or do not vote yet.
+                      description: Members that do not respond or do not vote yet.
                       type: array
                       items:
                         type: string
@@ -505,17 +504,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -523,14 +522,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -538,13 +537,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -552,32 +551,32 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
       subresources:
         status: {}
@@ -588,15 +587,15 @@ spec:
         - name: Size
           type: integer
           jsonPath: .spec.size
-          description: Members wanted.
+          description: Desired number of members.
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that answer and reach quorum.
+          description: Members that respond and have quorum.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -604,9 +603,9 @@ spec:
         - name: Reason
           type: string
           jsonPath: .status.reason
-          description: Why it failed.
+          description: Reason for the failure.
           priority: 1
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.

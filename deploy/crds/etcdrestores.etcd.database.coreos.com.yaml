@@ -39,22 +39,22 @@ spec:
               type: object
               properties:
                 s3:
-                  description: Amazon S3, or a store that speaks as it does.
+                  description: Amazon S3 or S3-compatible object storage.
                   type: object
                   properties:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     awsSecret:
-                      description: "The name of a Secret: credentials and config, as the files of the AWS tools are. Without it, the
-                        surroundings let us in."
+                      description: "Name of a Secret: credentials and config, in the format of the AWS CLI files. If unset, ambient
+                        credentials are used."
                       type: string
                     endpoint:
-                      description: The address of a store that speaks as Amazon's does.
+                      description: Endpoint URL of S3-compatible object storage.
                       type: string
                     forcePathStyle:
-                      description: Whether the bucket is named in the path and not in the host name.
+                      description: "Use path-style addressing: the bucket is in the URL path, not in the host name."
                       type: boolean
                   required:
                     - path
@@ -65,9 +65,9 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     absSecret:
-                      description: "The name of a Secret: storage-account, storage-key and, if it is not the public one, cloud."
+                      description: "Name of a Secret: storage-account, storage-key and, outside the public Azure cloud, cloud."
                       type: string
                     endpoint:
                       description: The store's address, where it is not Azure's own.
@@ -81,9 +81,9 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     gcpSecret:
-                      description: "The name of a Secret: access-token or credentials.json. Without it, the surroundings let us in."
+                      description: "Name of a Secret: access-token or credentials.json. If unset, ambient credentials are used."
                       type: string
                     endpoint:
                       description: The store's address, where it is not Google's own.
@@ -97,12 +97,12 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     ossSecret:
-                      description: "The name of a Secret: accessKeyID and accessKeySecret."
+                      description: "Name of a Secret: accessKeyID and accessKeySecret."
                       type: string
                     endpoint:
-                      description: The address of its region; that of Hangzhou, if absent.
+                      description: Endpoint URL of the region. Defaults to Hangzhou.
                       type: string
                   required:
                     - path
@@ -112,7 +112,7 @@ spec:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name, in the same namespace.
+                      description: Name of the EtcdCluster, in the same namespace.
                   required:
                     - name
                   description: The EtcdCluster whose data is replaced.
@@ -123,7 +123,7 @@ spec:
                     - ABS
                     - GCS
                     - OSS
-                  description: Which of s3, abs, gcs and oss says where it is.
+                  description: Selects which of s3, abs, gcs and oss applies.
               required:
                 - etcdCluster
                 - backupStorageType
@@ -131,7 +131,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -145,60 +145,60 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 succeeded:
-                  description: Whether the cluster serves the data of the snapshot.
+                  description: Whether the cluster is serving the restored data.
                   type: boolean
                 reason:
-                  description: Why it does not.
+                  description: Why the restore has not succeeded.
                   type: string
       subresources:
         status: {}
@@ -206,4 +206,4 @@ spec:
         - name: Succeeded
           type: boolean
           jsonPath: .status.succeeded
-          description: Whether the cluster serves the data of the snapshot.
+          description: Whether the cluster is serving the restored data.

@@ -22,7 +22,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A backup of some databases of a MySQL cluster. It is made once, when the resource is created.
+          description: A backup of selected databases of a MySQL cluster. It runs once, when the resource is created.
           type: object
           required:
             - spec
@@ -44,10 +44,10 @@ spec:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
-                  description: The Cluster, in the same namespace.
+                  description: The Cluster to back up, in the same namespace.
                 executor:
                   type: object
                   properties:
@@ -63,16 +63,16 @@ spec:
                               name:
                                 type: string
                                 minLength: 1
-                                description: Its name.
+                                description: Database name.
                             required:
                               - name
-                          description: The databases that are kept.
+                          description: Databases to back up.
                       required:
                         - databases
-                      description: The one program that there is for it.
+                      description: Options for mysqldump, the only supported executor.
                   required:
                     - mysqldump
-                  description: What is kept.
+                  description: What to back up.
                 storageProvider:
                   type: object
                   properties:
@@ -80,36 +80,37 @@ spec:
                       type: object
                       properties:
                         region:
-                          description: The region of the bucket; us-east-1 if absent.
+                          description: Bucket region. Defaults to us-east-1.
                           type: string
                         endpoint:
-                          description: The host name or the URL of the store, where it is not Amazon's.
+                          description: Host name or URL of the object storage, if it is not Amazon S3.
                           type: string
                         bucket:
                           type: string
                           minLength: 3
-                          description: The name of the bucket.
+                          description: Bucket name.
                         forcePathStyle:
-                          description: Whether the bucket is named in the path and not in the host name.
+                          description: "Use path-style addressing: the bucket is in the URL path, not in the host name."
                           type: boolean
                         credentialsSecret:
-                          description: The Secret with accessKey and secretKey. Without it, the surroundings let us in.
+                          description: Secret with the keys accessKey and secretKey. If unset, ambient credentials are used.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: Its name.
+                              description: Name of the referenced object.
                           required:
                             - name
                       required:
                         - bucket
-                      description: Amazon S3, or a store that speaks as it does.
+                      description: Amazon S3 or S3-compatible object storage.
                   required:
                     - s3
-                  description: Where it is kept.
+                  description: Backup destination.
                 scheduledMember:
-                  description: The archived operator wrote it when it began. Quorate leaves alone what has it.
+                  description: Set by the archived operator when it started the operation. Quorate ignores resources that have
+                    it.
                   type: string
               required:
                 - cluster
@@ -119,7 +120,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -133,67 +134,67 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 outcome:
-                  description: What has come of it.
+                  description: Result of the backup.
                   type: object
                   properties:
                     location:
-                      description: The name of its file in the bucket.
+                      description: Name of the backup file in the bucket.
                       type: string
                 timeStarted:
-                  description: When it began.
+                  description: Start time.
                   type: string
                 timeCompleted:
-                  description: When it was complete.
+                  description: Completion time.
                   type: string
       subresources:
         status: {}
@@ -201,12 +202,12 @@ spec:
         - name: Cluster
           type: string
           jsonPath: .spec.cluster.name
-          description: Whose data it is.
+          description: Source cluster.
         - name: Location
           type: string
           jsonPath: .status.outcome.location
-          description: The name of its file, once it is complete.
+          description: Name of the backup file, once complete.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.

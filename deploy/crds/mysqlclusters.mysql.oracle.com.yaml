@@ -23,7 +23,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: MySQL with group replication, kept running by Quorate.
+          description: A MySQL Group Replication cluster managed by Quorate.
           type: object
           required:
             - spec
@@ -41,22 +41,22 @@ spec:
               properties:
                 members:
                   default: 3
-                  description: How many servers there are. One takes writes. 3 survive the loss of one, 5 that of two.
+                  description: Number of members, one of which is the primary. 3 tolerate one failure, 5 tolerate two.
                   type: integer
                   minimum: 1
                   maximum: 9
                   format: int32
                 version:
                   default: 8.4.2
-                  description: 'The version of MySQL, e.g. "8.4.2": the tag of the image.'
+                  description: MySQL version, used as the image tag, e.g. "8.4.2".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 repository:
                   default: docker.io/library/mysql
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 imagePullSecret:
-                  description: Secrets with which the image is pulled.
+                  description: Image pull Secrets.
                   type: array
                   items:
                     type: object
@@ -64,20 +64,20 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                 baseServerId:
                   default: 1000
-                  description: The number of a member is added to it, and the sum is MySQL's server_id.
+                  description: Each member's server_id is this value plus the member's ordinal.
                   type: integer
                   minimum: 1
                   maximum: 4294967286
                   format: int64
                 multiMaster:
-                  description: Whether every member takes writes. Of two that change the same row at once, one is rolled back.
+                  description: "Multi-primary mode: every member accepts writes. If two transactions change the same row
+                    concurrently, one is rolled back."
                   type: boolean
                 hostNetwork:
-                  description: Whether members have the network of their nodes. Then each needs a node of its own, with port
-                    3306.
+                  description: Runs the members in the host network. Each then needs its own node, with port 3306 free.
                   type: boolean
                 nodeSelector:
-                  description: Only nodes with these labels run members.
+                  description: Node selector of the member pods.
                   type: object
                   additionalProperties:
                     type: string
@@ -104,7 +104,7 @@ spec:
                       resources:
                         requests:
                           storage: 10Gi
-                  description: The claim of each member. Its data is there again when its pod is lost.
+                  description: Template for each member's PVC. The data survives the loss of the pod.
                   type: object
                   properties:
                     spec:
@@ -115,7 +115,7 @@ spec:
                     - spec
                   x-kubernetes-preserve-unknown-fields: true
                 backupVolumeClaimTemplate:
-                  description: "Accepted for compatibility: a backup needs no volume, so it is not used."
+                  description: Ignored, and accepted for compatibility. Backups need no volume.
                   type: object
                   properties:
                     spec:
@@ -126,39 +126,39 @@ spec:
                     - spec
                   x-kubernetes-preserve-unknown-fields: true
                 rootPasswordSecret:
-                  description: The Secret that has the password of the user root, as "password". If absent, one is made, and is
-                    in the Secret <name>-app.
+                  description: Secret with the root password in the key "password". If unset, a password is generated and
+                    published in the Secret <name>-app.
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
                 config:
-                  description: The ConfigMap that has settings of MySQL, as "my.cnf". A change of it reaches members while they
-                    run, or by restarts if MySQL needs them. Another name restarts them.
+                  description: ConfigMap with MySQL settings in the key "my.cnf". Changes are applied online, or by restarts
+                    where MySQL requires them. Switching to another ConfigMap restarts the members.
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
                 sslSecret:
-                  description: "The Secret that has the certificate of all members: ca.crt, tls.crt and tls.key."
+                  description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key."
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
                 resources:
-                  description: What members get of their nodes.
+                  description: Compute resources of the members.
                   type: object
                   properties:
                     server:
@@ -167,12 +167,12 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     agent:
-                      description: "Accepted for compatibility: there is no agent, so it is not used."
+                      description: Ignored, and accepted for compatibility. There is no agent.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                 users:
-                  description: Users beside "root". One that you take out may not come any more; what is its own stays.
+                  description: Users in addition to "root". A user removed from the list can no longer log in. Its data is kept.
                   type: array
                   items:
                     type: object
@@ -181,16 +181,17 @@ spec:
                         type: string
                         maxLength: 32
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name that it comes with.
+                        description: User name.
                       secret:
                         type: string
                         minLength: 1
-                        description: The Secret that has its password, as "password". When it changes there, it is changed here.
+                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
+                          in the database.
                     required:
                       - name
                       - secret
                 databases:
-                  description: "Databases that are made. One that you take out stays as it is: drop it yourself."
+                  description: Databases to create. Removing one from the list does not drop it.
                   type: array
                   items:
                     type: object
@@ -199,10 +200,10 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name of the database.
+                        description: Database name.
                       owner:
                         default: root
-                        description: The user who may do everything in it.
+                        description: User with all privileges on the database.
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
@@ -215,28 +216,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -248,16 +250,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -269,48 +271,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -318,12 +319,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -331,25 +332,25 @@ spec:
                         - monthly
                     continuous:
                       default: false
-                      description: "Whether all that is written is kept as well, within seconds: then a Restore can go back to any
-                        moment, and not only to a backup."
+                      description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
+                        "at".
                       type: boolean
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 storage:
-                  description: Of the claims of the members.
+                  description: Settings for the members' PVCs.
                   type: object
                   properties:
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -359,7 +360,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -369,8 +370,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -380,8 +381,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -396,7 +396,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -404,7 +404,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -414,118 +414,119 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
               x-kubernetes-preserve-unknown-fields: true
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -539,17 +540,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -557,14 +558,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -572,13 +573,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -586,43 +587,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -633,16 +634,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Desired number of members.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -650,4 +651,4 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.

@@ -22,7 +22,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Values and limits for the clusters of its namespace that name it in spec.preset.
+          description: Defaults and limits for the clusters in the same namespace that reference it in spec.preset.
           type: object
           required:
             - spec
@@ -41,28 +41,28 @@ spec:
                 kind:
                   type: string
                   minLength: 1
-                  description: The kind of the clusters that it is for, as their resources say it.
+                  description: Resource kind of the clusters that this Preset applies to.
                 values:
                   default: {}
-                  description: Fields of the spec of that kind. A cluster takes those that it does not set itself, once.
+                  description: Default spec fields for that kind. They are copied once into each cluster that does not set them.
                   type: object
                   properties: {}
                   x-kubernetes-preserve-unknown-fields: true
                 limits:
                   default: {}
-                  description: What a cluster may set, by the path of the field, e.g. "storage.size". All else is free.
+                  description: Limits on a cluster's spec, by field path, e.g. "storage.size". Other fields are unrestricted.
                   type: object
                   additionalProperties:
                     type: object
                     properties:
                       min:
-                        description: 'The least: a whole number, or a quantity such as "1Gi".'
+                        description: 'Minimum: an integer, or a quantity such as "1Gi".'
                         x-kubernetes-int-or-string: true
                       max:
-                        description: The most.
+                        description: Maximum.
                         x-kubernetes-int-or-string: true
                       oneOf:
-                        description: The values that are allowed. A field with a single one cannot be changed.
+                        description: Allowed values. A single value fixes the field.
                         minItems: 1
                         type: array
                         items:
@@ -73,7 +73,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -87,57 +87,57 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Whether it fits its kind.
+                  description: Whether the Preset is valid for its kind.
                   type: string
                   enum:
                     - Valid
@@ -148,12 +148,12 @@ spec:
         - name: For
           type: string
           jsonPath: .spec.kind
-          description: The kind that it is for.
+          description: Resource kind of the clusters that this Preset applies to.
         - name: Phase
           type: string
           jsonPath: .status.phase
-          description: Whether it fits that kind.
+          description: Whether the Preset is valid for its kind.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.

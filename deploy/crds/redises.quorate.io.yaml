@@ -22,7 +22,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A Redis Cluster, or one Redis with replicas, kept running by Quorate.
+          description: A Redis Cluster, or a single Redis primary with replicas, managed by Quorate.
           type: object
           required:
             - spec
@@ -40,25 +40,25 @@ spec:
               properties:
                 version:
                   default: 8.2.9
-                  description: 'The version of Redis, e.g. "8.2.9": the tag of the image.'
+                  description: Redis version, used as the image tag, e.g. "8.2.9".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/redis
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 shards:
                   default: 3
-                  description: Over how many primaries the keys are spread. With 1, there is no Redis Cluster, and any client
-                    will do. It cannot become more later, nor more become 1.
+                  description: Number of shards, each with one primary. With 1, Redis Cluster is disabled and any client works.
+                    It cannot be changed from 1 to more, or from more to 1.
                   type: integer
                   minimum: 1
                   maximum: 100
                   format: int32
                 replicas:
                   default: 1
-                  description: How many copies each shard has beside its primary. Without any, a lost node takes its keys out of
-                    reach.
+                  description: Number of replicas per shard, in addition to the primary. With 0, losing a node makes its keys
+                    unavailable.
                   type: integer
                   minimum: 0
                   maximum: 5
@@ -66,62 +66,61 @@ spec:
                 storage:
                   default:
                     size: 10Gi
-                  description: The volume of each member. Its data is there again when its pod is lost.
+                  description: The PVC of each member. The data survives the loss of the pod.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 config:
-                  description: "Settings of Redis, as in redis.conf, e.g. {maxmemory: 2gb}."
+                  description: "redis.conf settings, e.g. {maxmemory: 2gb}."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 password:
-                  description: Clients need a password. It is in the Secret <name>-app. Once there is one, the cluster keeps
-                    having one.
+                  description: Requires clients to authenticate with a password, which is published in the Secret <name>-app.
+                    Once enabled, it cannot be disabled.
                   type: object
                   properties:
                     secret:
-                      description: The Secret that has it, as "password". If absent, one is made.
+                      description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 backup:
                   type: object
@@ -130,28 +129,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -163,16 +163,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -184,48 +184,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -233,12 +232,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -246,12 +245,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -261,7 +260,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -271,8 +270,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -282,8 +281,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -298,7 +296,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -306,7 +304,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -316,117 +314,118 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -440,17 +439,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -458,14 +457,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -473,13 +472,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -487,43 +486,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -531,16 +530,16 @@ spec:
       additionalPrinterColumns:
         - name: Shards
           jsonPath: .spec.shards
-          description: Shards wanted.
+          description: Shards desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -548,4 +547,4 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.

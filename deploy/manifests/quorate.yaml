@@ -245,7 +245,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Any ordered set of pods with names and volumes of their own, kept running by Quorate.
+          description: An ordered set of pods with stable names and their own volumes, managed by Quorate.
           type: object
           required:
             - spec
@@ -263,7 +263,7 @@ spec:
               properties:
                 members:
                   default: 3
-                  description: How many there are. Their names are <name>-0, <name>-1 and so on.
+                  description: Number of members. They are named <name>-0, <name>-1 and so on.
                   type: integer
                   minimum: 0
                   maximum: 1000
@@ -271,9 +271,9 @@ spec:
                 image:
                   type: string
                   minLength: 1
-                  description: The image of the members, with its tag.
+                  description: Container image, including the tag.
                 command:
-                  description: What they run; if absent, what the image runs.
+                  description: Container command. Defaults to the command of the image.
                   minItems: 1
                   type: array
                   items:
@@ -281,71 +281,71 @@ spec:
                 ports:
                   default:
                     client: 80
-                  description: Where members listen, by the name of the port.
+                  description: Ports that the members listen on, by port name.
                   type: object
                   properties:
                     client:
                       type: integer
                       minimum: 1
                       maximum: 65535
-                      description: Where clients come to.
+                      description: Client port.
                       format: int32
                   required:
                     - client
                   x-kubernetes-preserve-unknown-fields: true
                 storage:
-                  description: A volume for each member, which it keeps for life. Without it there is a folder that ends with
-                    the pod.
+                  description: A PVC for each member, kept for the member's lifetime. If unset, the data is deleted with the
+                    pod.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                     path:
                       default: /data
-                      description: The folder that it is seen at.
+                      description: Mount path of the volume.
                       type: string
                       pattern: ^\/
                 ready:
-                  description: "How a member tells that it is ready, as the readinessProbe of a container: {exec: {command:
-                    […]}} or {httpGet: {path: /, port: client}}."
+                  description: "Readiness probe, as in a container: {exec: {command: […]}} or {httpGet: {path: /, port:
+                    client}}."
                   type: object
                   properties: {}
                   x-kubernetes-preserve-unknown-fields: true
                 role:
-                  description: A command that prints in its last line what the member is, e.g. `primary`. `quorate status` shows
-                    it, and a `primary` or `leader` is restarted last.
+                  description: Command that prints the member's role as its last line, e.g. `primary`. `quorate status` shows
+                    the role. A `primary` or `leader` is restarted last.
                   minItems: 1
                   type: array
                   items:
                     type: string
                 leave:
-                  description: "A command that says whether the member may stop or restart now: 0 is yes, any other exit code is
-                    no, and its last line says why."
+                  description: Command that checks whether the member can stop or restart now. Exit code 0 allows it. Any other
+                    code refuses, and the last line of output gives the reason.
                   minItems: 1
                   type: array
                   items:
                     type: string
                 save:
-                  description: A program of the image, with its arguments, that writes a backup of the member at the address
-                    $(MEMBER) to its standard output. It runs in the pod of the backup, and is no script.
+                  description: Program in the image, with its arguments, that writes a backup of the member at address $(MEMBER)
+                    to stdout. It runs in the backup pod, not as a shell script.
                   minItems: 1
                   type: array
                   items:
                     type: string
                 load:
-                  description: A command that reads such a backup from its standard input, and puts it on the volume. It runs
-                    there before a restored member starts.
+                  description: Command that reads a backup from stdin and writes it to the volume. It runs before a restored
+                    member starts.
                   minItems: 1
                   type: array
                   items:
@@ -357,28 +357,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -390,16 +391,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -411,48 +412,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -460,12 +460,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -473,12 +473,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -488,7 +488,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -498,8 +498,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -509,8 +509,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -525,7 +524,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -533,7 +532,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -543,20 +542,21 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
               required:
                 - image
@@ -564,92 +564,93 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -663,17 +664,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -681,14 +682,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -696,13 +697,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -710,43 +711,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -757,16 +758,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Members desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -774,7 +775,7 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/backups.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -803,7 +804,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A backup of a cluster. It is made once, when the resource is created.
+          description: A backup of a cluster. It runs once, when the resource is created.
           type: object
           required:
             - spec
@@ -825,46 +826,47 @@ spec:
                     kind:
                       type: string
                       minLength: 1
-                      description: Its kind, as its resource says it.
+                      description: Resource kind of the cluster.
                     name:
                       type: string
                       minLength: 1
-                      description: Its name, in the same namespace.
+                      description: Name of the cluster, in the same namespace.
                   required:
                     - kind
                     - name
-                  description: The cluster whose data is kept.
+                  description: The cluster to back up.
                 member:
-                  description: The name of a member. What it has is kept, also where it does not reach the others any more. This
-                    is the last resort where a majority is lost for good.
+                  description: Backs up this member, even if it can no longer reach the others. This is the last resort after a
+                    permanent loss of quorum.
                   type: string
                   minLength: 1
                 to:
                   type: object
                   properties:
                     s3:
-                      description: Amazon S3, or any store that speaks as it does.
+                      description: Amazon S3 or S3-compatible object storage.
                       type: object
                       properties:
                         bucket:
                           type: string
                           minLength: 3
-                          description: The name of the bucket.
+                          description: Bucket name.
                         prefix:
-                          description: A folder in it, below which everything is kept.
+                          description: Path prefix under which everything is stored.
                           type: string
                         region:
-                          description: Its region; us-east-1 if absent.
+                          description: Bucket region. Defaults to us-east-1.
                           type: string
                         endpoint:
-                          description: The store's address, where it is not Amazon's.
+                          description: Endpoint URL, if it is not Amazon S3.
                           type: string
                           format: uri
                         forcePathStyle:
-                          description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                          description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                            S3-compatible services require it."
                           type: boolean
                         secret:
-                          description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                          description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                           type: string
                           minLength: 1
                       required:
@@ -876,16 +878,16 @@ spec:
                         container:
                           type: string
                           minLength: 3
-                          description: The name of the container.
+                          description: Container name.
                         prefix:
-                          description: A folder in it, below which everything is kept.
+                          description: Path prefix under which everything is stored.
                           type: string
                         endpoint:
-                          description: The store's address, where it is not Azure's own.
+                          description: Endpoint URL, if it is not Azure's default.
                           type: string
                           format: uri
                         secret:
-                          description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                          description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                           type: string
                           minLength: 1
                       required:
@@ -897,52 +899,51 @@ spec:
                         bucket:
                           type: string
                           minLength: 3
-                          description: The name of the bucket.
+                          description: Bucket name.
                         prefix:
-                          description: A folder in it, below which everything is kept.
+                          description: Path prefix under which everything is stored.
                           type: string
                         endpoint:
-                          description: The store's address, where it is not Google's own.
+                          description: Endpoint URL, if it is not Google's default.
                           type: string
                           format: uri
                         secret:
-                          description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                          description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                           type: string
                           minLength: 1
                       required:
                         - bucket
                     claim:
-                      description: A PersistentVolumeClaim, for a first try without a store.
+                      description: A PersistentVolumeClaim, for trying out backups without object storage.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: The name of a claim in the same namespace, which has to be there.
+                          description: Name of an existing PVC in the same namespace.
                         prefix:
-                          description: A folder in it, below which everything is kept.
+                          description: Path prefix under which everything is stored.
                           type: string
                       required:
                         - name
-                  description: Where backups are kept.
+                  description: Backup destination.
                 encryption:
-                  description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                    them.
+                  description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                   type: object
                   properties:
                     secret:
                       type: string
                       minLength: 1
-                      description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                      description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                   required:
                     - secret
                 keep:
-                  description: How many backups of the cluster stay where this one is kept (7), or for how long (30d). Older
-                    ones are deleted once this one is safe. Only backups that have this field themselves are
-                    ever deleted.
+                  description: "Retention of the cluster's backups at this destination: a count (7) or an age (30d). Older
+                    backups are deleted once this one is complete. Only backups that set this field are ever
+                    deleted."
                   x-kubernetes-int-or-string: true
                 extra:
-                  description: It takes no place of those that "keep" counts, and goes as soon as so many newer ones are there.
+                  description: Excludes this backup from the count in "keep". It is deleted once that many newer backups exist.
                   type: boolean
               required:
                 - cluster
@@ -950,7 +951,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -964,57 +965,57 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 state:
-                  description: How far it is.
+                  description: State of the backup.
                   type: string
                   enum:
                     - Waiting
@@ -1022,20 +1023,20 @@ spec:
                     - Complete
                     - Failed
                 size:
-                  description: "How large it is: so far, or in all."
+                  description: Size written so far, or the total once complete.
                   type: string
                 sizeBytes:
-                  description: The same in bytes.
+                  description: Size in bytes.
                   type: integer
                   format: int64
                 location:
-                  description: Its folder where it is kept.
+                  description: Directory of the backup at the destination.
                   type: string
                 clusterVersion:
-                  description: The version of the database that it was made with.
+                  description: Database version at the time of the backup.
                   type: string
                 completedAt:
-                  description: When it was complete.
+                  description: Completion time.
                   type: string
       subresources:
         status: {}
@@ -1043,23 +1044,23 @@ spec:
         - name: Kind
           type: string
           jsonPath: .spec.cluster.kind
-          description: The kind of the cluster.
+          description: Resource kind of the cluster.
         - name: Cluster
           type: string
           jsonPath: .spec.cluster.name
-          description: The cluster whose data is kept.
+          description: The cluster to back up.
         - name: State
           type: string
           jsonPath: .status.state
-          description: How far it is.
+          description: State of the backup.
         - name: Size
           type: string
           jsonPath: .status.size
-          description: How large it is.
+          description: Size of the backup.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/cassandras.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1088,7 +1089,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A cluster of Cassandra, kept running by Quorate.
+          description: A Cassandra cluster managed by Quorate.
           type: object
           required:
             - spec
@@ -1106,16 +1107,16 @@ spec:
               properties:
                 version:
                   default: 5.0.9
-                  description: 'The version of Cassandra, e.g. "5.0.9": the tag of the image.'
+                  description: Cassandra version, used as the image tag, e.g. "5.0.9".
                   type: string
                   pattern: ^(4\.1|([5-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/cassandra
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 members:
                   default: 3
-                  description: How many members there are. One joins or leaves at a time, and gets or gives its share of the
+                  description: Number of members. They join or are decommissioned one at a time, streaming their share of the
                     data.
                   type: integer
                   minimum: 1
@@ -1130,52 +1131,52 @@ spec:
                       name:
                         type: string
                         pattern: ^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$
-                        description: What Cassandra calls it.
+                        description: Rack name in Cassandra.
                       nodeSelector:
-                        description: "Its members run on nodes with these labels, e.g. {topology.kubernetes.io/zone: eu-1a}."
+                        description: "Node labels that select where this rack's members run, e.g. {topology.kubernetes.io/zone:
+                          eu-1a}."
                         type: object
                         additionalProperties:
                           type: string
                     required:
                       - name
-                  description: Members are dealt out over these, and copies of a row are in different ones. A cluster has racks
-                    from its beginning, or never. More can be added.
+                  description: Racks to distribute the members over. Replicas of a row are placed in different racks. Racks can
+                    only be enabled when the cluster is created. More can be added later.
                 storage:
                   default:
                     size: 10Gi
-                  description: The volume of each member.
+                  description: The PVC of each member.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 config:
-                  description: "Settings of Cassandra, as in cassandra.yaml, e.g. {concurrent_writes: 64}. Members restart for
-                    them, one after another."
+                  description: "cassandra.yaml settings, e.g. {concurrent_writes: 64}. A change causes a rolling restart."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 password:
                   default: {}
-                  description: That of the user "app", who may make keyspaces. It is in the Secret <name>-app.
+                  description: Password of the user "app", which can create keyspaces. It is published in the Secret <name>-app.
                   type: object
                   properties:
                     secret:
-                      description: The Secret that has it, as "password". If absent, one is made.
+                      description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
                 users:
-                  description: Users beside "app". They may do what "app" grants them.
+                  description: Users in addition to "app". They have the permissions that "app" grants them.
                   type: array
                   items:
                     type: object
@@ -1184,45 +1185,45 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name that it comes with.
+                        description: User name.
                       secret:
                         type: string
                         minLength: 1
-                        description: The Secret that has its password, as "password". When it changes there, it is changed here.
+                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
+                          in the database.
                     required:
                       - name
                       - secret
                 repairEvery:
                   default: 7d
-                  description: How often each member compares its data with the others, e.g. "7d"; 0 leaves that to you. Rows
-                    that were deleted can come back where it takes longer than gc_grace_seconds, ten days.
+                  description: Interval between repairs of each member, e.g. "7d". 0 disables scheduled repairs. Deleted rows
+                    can reappear if repairs are further apart than gc_grace_seconds (ten days).
                   x-kubernetes-int-or-string: true
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 backup:
                   type: object
@@ -1231,28 +1232,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -1264,16 +1266,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -1285,48 +1287,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -1334,12 +1335,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -1347,12 +1348,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -1362,7 +1363,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -1372,8 +1373,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -1383,8 +1384,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -1399,7 +1399,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -1407,7 +1407,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -1417,117 +1417,118 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -1541,17 +1542,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -1559,14 +1560,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -1574,13 +1575,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -1588,43 +1589,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -1635,16 +1636,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Members desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -1652,7 +1653,7 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/etcdbackups.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1681,7 +1682,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: "Backups of a cluster of etcd, wherever that runs: one, or one after another."
+          description: One-off or periodic backups of an etcd cluster, wherever it runs.
           type: object
           required:
             - spec
@@ -1698,22 +1699,22 @@ spec:
               type: object
               properties:
                 s3:
-                  description: Amazon S3, or a store that speaks as it does.
+                  description: Amazon S3 or S3-compatible object storage.
                   type: object
                   properties:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     awsSecret:
-                      description: "The name of a Secret: credentials and config, as the files of the AWS tools are. Without it, the
-                        surroundings let us in."
+                      description: "Name of a Secret: credentials and config, in the format of the AWS CLI files. If unset, ambient
+                        credentials are used."
                       type: string
                     endpoint:
-                      description: The address of a store that speaks as Amazon's does.
+                      description: Endpoint URL of S3-compatible object storage.
                       type: string
                     forcePathStyle:
-                      description: Whether the bucket is named in the path and not in the host name.
+                      description: "Use path-style addressing: the bucket is in the URL path, not in the host name."
                       type: boolean
                   required:
                     - path
@@ -1724,9 +1725,9 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     absSecret:
-                      description: "The name of a Secret: storage-account, storage-key and, if it is not the public one, cloud."
+                      description: "Name of a Secret: storage-account, storage-key and, outside the public Azure cloud, cloud."
                       type: string
                     endpoint:
                       description: The store's address, where it is not Azure's own.
@@ -1740,9 +1741,9 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     gcpSecret:
-                      description: "The name of a Secret: access-token or credentials.json. Without it, the surroundings let us in."
+                      description: "Name of a Secret: access-token or credentials.json. If unset, ambient credentials are used."
                       type: string
                     endpoint:
                       description: The store's address, where it is not Google's own.
@@ -1756,12 +1757,12 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     ossSecret:
-                      description: "The name of a Secret: accessKeyID and accessKeySecret."
+                      description: "Name of a Secret: accessKeyID and accessKeySecret."
                       type: string
                     endpoint:
-                      description: The address of its region; that of Hangzhou, if absent.
+                      description: Endpoint URL of the region. Defaults to Hangzhou.
                       type: string
                   required:
                     - path
@@ -1771,7 +1772,7 @@ spec:
                   items:
                     type: string
                     minLength: 1
-                  description: The addresses of members of one cluster, e.g. "http://example-client:2379".
+                  description: Client URLs of members of one cluster, e.g. "http://example-client:2379".
                 storageType:
                   type: string
                   enum:
@@ -1779,29 +1780,29 @@ spec:
                     - ABS
                     - GCS
                     - OSS
-                  description: Which of s3, abs, gcs and oss says where it is.
+                  description: Selects which of s3, abs, gcs and oss applies.
                 clientTLSSecret:
-                  description: "With what to come to members: etcd-client.crt, etcd-client.key and etcd-client-ca.crt."
+                  description: Secret with the client TLS files etcd-client.crt, etcd-client.key and etcd-client-ca.crt.
                   type: string
                 backupPolicy:
-                  description: When backups are made, and how many stay.
+                  description: Backup interval and retention.
                   type: object
                   properties:
                     timeoutInSecond:
                       default: 0
-                      description: "How long an attempt may take; 0: as long as it needs."
+                      description: Timeout of one attempt, in seconds. 0 means no timeout.
                       type: integer
                       minimum: 0
                       format: int64
                     backupIntervalInSecond:
                       default: 0
-                      description: "A backup is made each time that this has passed; 0: once, and now."
+                      description: Interval between backups, in seconds. 0 takes a single backup now.
                       type: integer
                       minimum: 0
                       format: int64
                     maxBackups:
                       default: 0
-                      description: "So many of those made again and again stay; 0: all."
+                      description: Number of periodic backups to retain. 0 retains all.
                       type: integer
                       minimum: 0
                       format: int64
@@ -1812,84 +1813,84 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: Complete (it was kept, and read back) or Failed.
+                        description: Complete (stored and read back) or Failed.
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 succeeded:
-                  description: Whether the last backup was made.
+                  description: Whether the last backup succeeded.
                   type: boolean
                 Reason:
-                  description: Why it was not.
+                  description: Why the last backup failed.
                   type: string
                 etcdVersion:
-                  description: The version of etcd that the last one was made with.
+                  description: etcd version at the last backup.
                   type: string
                 etcdRevision:
-                  description: The revision that it has at least.
+                  description: The last backup contains at least this revision.
                   type: integer
                   format: int64
                 lastSuccessDate:
-                  description: When it was complete.
+                  description: Completion time of the last successful backup.
                   type: string
       subresources:
         status: {}
@@ -1897,11 +1898,11 @@ spec:
         - name: Succeeded
           type: boolean
           jsonPath: .status.succeeded
-          description: Whether the last backup was made.
+          description: Whether the last backup succeeded.
         - name: Last
           type: date
           jsonPath: .status.lastSuccessDate
-          description: When the last one was complete.
+          description: Completion time of the last successful backup.
 ---
 # Source: quorate/templates/crds/etcdclusters.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -1931,7 +1932,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A cluster of etcd, the consistent key-value store, kept running by Quorate.
+          description: An etcd cluster managed by Quorate.
           type: object
           required:
             - spec
@@ -1951,30 +1952,31 @@ spec:
                   type: integer
                   minimum: 1
                   maximum: 7
-                  description: "The number of members wanted, 1 to 7. Odd numbers survive more: 3 lose one, 5 lose two."
+                  description: "Desired number of members, 1 to 7. Prefer an odd number: 3 tolerate one failure, 5 tolerate
+                    two."
                   format: int32
                 repository:
                   default: quay.io/coreos/etcd
-                  description: The image of the members without its tag; the tag is "v" and the version.
+                  description: Container image, without the tag. The tag is v<version>.
                   type: string
                 version:
                   default: 3.6.14
-                  description: The version of etcd, e.g. "3.6.14".
+                  description: etcd version, e.g. "3.6.14".
                   type: string
                   pattern: ^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
                 backup:
                   type: object
@@ -1983,28 +1985,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -2016,16 +2019,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -2037,48 +2040,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -2086,12 +2088,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -2099,80 +2101,79 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 storage:
-                  description: Of the claims that are made by pod.persistentVolumeClaimSpec.
+                  description: Settings for the PVCs created from pod.persistentVolumeClaimSpec.
                   type: object
                   properties:
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 config:
-                  description: "Settings of etcd, by the names of its flags, e.g. {quota-backend-bytes: 8589934592}. A change
-                    restarts one member after another."
+                  description: "etcd settings by flag name, e.g. {quota-backend-bytes: 8589934592}. A change causes a rolling
+                    restart."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 TLS:
-                  description: Members speak TLS, with certificates that you give. Use tls to have them made.
+                  description: Enables TLS with certificates that you provide. To have certificates issued, use spec.tls.
                   type: object
                   properties:
                     static:
-                      description: Secrets of this namespace.
+                      description: TLS Secrets, in the same namespace.
                       type: object
                       properties:
                         member:
-                          description: What members have.
+                          description: TLS Secrets of the members.
                           type: object
                           properties:
                             peerSecret:
-                              description: "Between members: peer.crt, peer.key and peer-ca.crt."
+                              description: Secret for peer TLS, with peer.crt, peer.key and peer-ca.crt.
                               type: string
                               minLength: 1
                             serverSecret:
-                              description: "For clients: server.crt, server.key and server-ca.crt, which checks the certificates of
-                                clients."
+                              description: Secret for serving clients, with server.crt, server.key and server-ca.crt, the CA that verifies
+                                client certificates.
                               type: string
                               minLength: 1
                         operatorSecret:
-                          description: "With which Quorate comes to members: etcd-client.crt, etcd-client.key and etcd-client-ca.crt. It
-                            goes with serverSecret."
+                          description: Secret that Quorate uses to connect to members, with etcd-client.crt, etcd-client.key and
+                            etcd-client-ca.crt. Set it together with serverSecret.
                           type: string
                           minLength: 1
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app", "etcd_…", "app.kubernetes.io/managed-by",
-                        "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app", "etcd_…", "app.kubernetes.io/managed-by",
+                        "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -2182,7 +2183,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -2192,8 +2193,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -2203,8 +2204,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -2219,7 +2219,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -2227,7 +2227,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -2237,14 +2237,14 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     etcdEnv:
-                      description: Environment of the etcd container; ETCD_… variables configure etcd where Quorate sets no flag.
+                      description: Environment variables of the etcd container. ETCD_… variables apply where Quorate sets no flag.
                       type: array
                       items:
                         type: object
@@ -2252,112 +2252,112 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
                     persistentVolumeClaimSpec:
-                      description: A claim of this spec is made for each member, and a member whose pod is lost returns with its
-                        data. Without it a member lives as long as its pod.
+                      description: Spec of each member's PVC. With it, a member keeps its data when its pod is lost. If unset, the
+                        member is lost with its pod.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     busyboxImage:
-                      description: Accepted for compatibility; no init container is needed, so it is not used.
+                      description: Ignored, and accepted for compatibility. No init container is needed.
                       type: string
                     DNSTimeoutInSecond:
-                      description: Accepted for compatibility; etcd itself waits for its name to resolve, so it is not used.
+                      description: Ignored, and accepted for compatibility. etcd itself waits for its name to resolve.
                       type: integer
                       minimum: 0
                       format: int64
                     ClusterDomain:
-                      description: Appended to the members' names, e.g. "cluster.local" for
+                      description: DNS suffix of the member names, e.g. "cluster.local" for
                         <member>.<cluster>.<namespace>.svc.cluster.local.
                       type: string
                       pattern: ^[a-z0-9.-]*$
-                  description: How the pods of the members are made. A change reaches running members one after another, as an
-                    upgrade does; resources without a restart where Kubernetes can resize a pod. Of fewer than
-                    three members none is taken away for it, and the condition SpecApplied says what you can
-                    do.
+                  description: Settings of the member pods. A change causes a rolling update. Resources change without a restart
+                    where Kubernetes supports in-place resize. With fewer than three members, no member is
+                    taken down for a change, and the condition SpecApplied lists your options.
               required:
                 - size
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating,
-                          ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed,
-                          CertificateExpiring or CertificateMissing). SurvivesNodeLoss, SurvivesZoneLoss:
-                          False names the node or zone whose loss would stop it. VersionSupported: False if
-                          the version is end of life. Returned: it began with the data of a deleted cluster of
-                          its name. Blocked: Quorate cannot or will not go on (a rule of its own, or
-                          QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing)."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem (DatabaseFull, DataCorrupt, NodeNotReady,
+                          PodTerminating, ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing,
+                          PodFailed, CertificateExpiring or CertificateMissing). SurvivesNodeLoss,
+                          SurvivesZoneLoss: False names the node or zone whose loss would stop the cluster.
+                          VersionSupported: False if the version is end of life. Returned: the cluster started
+                          from the data of a deleted cluster of the same name. Blocked: Quorate cannot or will
+                          not proceed (one of its own rules, or QuotaExceeded, AdmissionRefused,
+                          WebhookFailed, SpecUnfit, Refused or Failing)."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until all first members answer; Failed while quorum is lost; else Running.
+                  description: Creating until all initial members respond, Failed while quorum is lost, otherwise Running.
                   type: string
                   enum:
                     - Creating
@@ -2367,39 +2367,39 @@ spec:
                   description: Why the phase is Failed.
                   type: string
                 controlPaused:
-                  description: Whether Quorate leaves the cluster alone because spec.paused asks it to.
+                  description: Whether spec.paused has paused reconciliation.
                   type: boolean
                 size:
-                  description: The number of voting members that etcd itself lists.
+                  description: Number of voting members in etcd's member list.
                   type: integer
                   format: int64
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
                 clientPort:
-                  description: The port for clients.
+                  description: Client port.
                   type: integer
                   format: int64
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that answer and reach quorum.
+                      description: Members that respond and have quorum.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not answer, or do not vote yet.
+                      description: Members that do not respond or do not vote yet.
                       type: array
                       items:
                         type: string
@@ -2413,17 +2413,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -2431,14 +2431,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -2446,13 +2446,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -2460,32 +2460,32 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
       subresources:
         status: {}
@@ -2496,15 +2496,15 @@ spec:
         - name: Size
           type: integer
           jsonPath: .spec.size
-          description: Members wanted.
+          description: Desired number of members.
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that answer and reach quorum.
+          description: Members that respond and have quorum.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -2512,12 +2512,12 @@ spec:
         - name: Reason
           type: string
           jsonPath: .status.reason
-          description: Why it failed.
+          description: Reason for the failure.
           priority: 1
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/etcdrestores.etcd.database.coreos.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2563,22 +2563,22 @@ spec:
               type: object
               properties:
                 s3:
-                  description: Amazon S3, or a store that speaks as it does.
+                  description: Amazon S3 or S3-compatible object storage.
                   type: object
                   properties:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     awsSecret:
-                      description: "The name of a Secret: credentials and config, as the files of the AWS tools are. Without it, the
-                        surroundings let us in."
+                      description: "Name of a Secret: credentials and config, in the format of the AWS CLI files. If unset, ambient
+                        credentials are used."
                       type: string
                     endpoint:
-                      description: The address of a store that speaks as Amazon's does.
+                      description: Endpoint URL of S3-compatible object storage.
                       type: string
                     forcePathStyle:
-                      description: Whether the bucket is named in the path and not in the host name.
+                      description: "Use path-style addressing: the bucket is in the URL path, not in the host name."
                       type: boolean
                   required:
                     - path
@@ -2589,9 +2589,9 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     absSecret:
-                      description: "The name of a Secret: storage-account, storage-key and, if it is not the public one, cloud."
+                      description: "Name of a Secret: storage-account, storage-key and, outside the public Azure cloud, cloud."
                       type: string
                     endpoint:
                       description: The store's address, where it is not Azure's own.
@@ -2605,9 +2605,9 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     gcpSecret:
-                      description: "The name of a Secret: access-token or credentials.json. Without it, the surroundings let us in."
+                      description: "Name of a Secret: access-token or credentials.json. If unset, ambient credentials are used."
                       type: string
                     endpoint:
                       description: The store's address, where it is not Google's own.
@@ -2621,12 +2621,12 @@ spec:
                     path:
                       type: string
                       pattern: ^[^/]+\/.+$
-                      description: The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".
+                      description: Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".
                     ossSecret:
-                      description: "The name of a Secret: accessKeyID and accessKeySecret."
+                      description: "Name of a Secret: accessKeyID and accessKeySecret."
                       type: string
                     endpoint:
-                      description: The address of its region; that of Hangzhou, if absent.
+                      description: Endpoint URL of the region. Defaults to Hangzhou.
                       type: string
                   required:
                     - path
@@ -2636,7 +2636,7 @@ spec:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name, in the same namespace.
+                      description: Name of the EtcdCluster, in the same namespace.
                   required:
                     - name
                   description: The EtcdCluster whose data is replaced.
@@ -2647,7 +2647,7 @@ spec:
                     - ABS
                     - GCS
                     - OSS
-                  description: Which of s3, abs, gcs and oss says where it is.
+                  description: Selects which of s3, abs, gcs and oss applies.
               required:
                 - etcdCluster
                 - backupStorageType
@@ -2655,7 +2655,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -2669,60 +2669,60 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 succeeded:
-                  description: Whether the cluster serves the data of the snapshot.
+                  description: Whether the cluster is serving the restored data.
                   type: boolean
                 reason:
-                  description: Why it does not.
+                  description: Why the restore has not succeeded.
                   type: string
       subresources:
         status: {}
@@ -2730,7 +2730,7 @@ spec:
         - name: Succeeded
           type: boolean
           jsonPath: .status.succeeded
-          description: Whether the cluster serves the data of the snapshot.
+          description: Whether the cluster is serving the restored data.
 ---
 # Source: quorate/templates/crds/kafkas.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -2759,7 +2759,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A cluster of Kafka in KRaft mode, kept running by Quorate.
+          description: A Kafka cluster in KRaft mode, managed by Quorate.
           type: object
           required:
             - spec
@@ -2777,22 +2777,22 @@ spec:
               properties:
                 version:
                   default: 4.4.0
-                  description: 'The version of Kafka, e.g. "4.4.0": the tag of the image.'
+                  description: Kafka version, used as the image tag, e.g. "4.4.0".
                   type: string
                   pattern: ^(3\.9|([4-9]|[1-9][0-9]+)\.[0-9]+)\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 featuresAfter:
                   default: 1d
-                  description: How long all members run a new version before its features are used, e.g. "1d". Until then you
-                    can go back to the version of before.
+                  description: How long all members must run a new version before its features are enabled, e.g. "1d". Until
+                    then you can downgrade to the previous version.
                   x-kubernetes-int-or-string: true
                 image:
                   default: docker.io/apache/kafka
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 members:
                   default: 3
-                  description: How many brokers there are. Without spec.controllers each is a controller, too, and up to five of
-                    them vote.
+                  description: Number of brokers. Without spec.controllers, each broker is also a controller, and up to five are
+                    voters.
                   type: integer
                   minimum: 1
                   maximum: 50
@@ -2802,7 +2802,7 @@ spec:
                   properties:
                     members:
                       default: 3
-                      description: "How many there are: 1, 3 or 5. All of them vote."
+                      description: "Number of controllers: 1, 3 or 5. All are voters."
                       type: integer
                       minimum: 1
                       maximum: 5
@@ -2810,24 +2810,24 @@ spec:
                     storage:
                       default:
                         size: 5Gi
-                      description: The volume of each controller.
+                      description: The PVC of each controller.
                       type: object
                       properties:
                         size:
                           default: 5Gi
-                          description: How much each controller has.
+                          description: PVC size of each controller.
                           type: string
                           pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                         class:
-                          description: The storage class; that of the brokers if absent.
+                          description: StorageClass name. Defaults to that of the brokers.
                           type: string
                           minLength: 1
                     pod:
-                      description: Fields that they have in place of those in spec.pod.
+                      description: Overrides fields of spec.pod for the controllers.
                       type: object
                       properties:
                         labels:
-                          description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                          description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                           type: object
                           additionalProperties:
                             type: string
@@ -2837,7 +2837,7 @@ spec:
                           additionalProperties:
                             type: string
                         nodeSelector:
-                          description: Only nodes with these labels run members.
+                          description: Node selector of the member pods.
                           type: object
                           additionalProperties:
                             type: string
@@ -2847,8 +2847,8 @@ spec:
                           properties: {}
                           x-kubernetes-preserve-unknown-fields: true
                         antiAffinity:
-                          description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                            Without it, members only prefer different nodes and zones.
+                          description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                            different nodes and zones are only preferred.
                           type: boolean
                         tolerations:
                           description: Tolerations of the member pods, as in a pod.
@@ -2858,8 +2858,7 @@ spec:
                             properties: {}
                             x-kubernetes-preserve-unknown-fields: true
                         topologySpreadConstraints:
-                          description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                            zones.
+                          description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                           type: array
                           items:
                             type: object
@@ -2874,7 +2873,7 @@ spec:
                           properties: {}
                           x-kubernetes-preserve-unknown-fields: true
                         env:
-                          description: Environment of the members, as in a container.
+                          description: Environment variables of the members, as in a container.
                           type: array
                           items:
                             type: object
@@ -2882,7 +2881,7 @@ spec:
                               name:
                                 type: string
                                 minLength: 1
-                                description: The name of the variable.
+                                description: Name of the environment variable.
                             required:
                               - name
                             x-kubernetes-preserve-unknown-fields: true
@@ -2892,75 +2891,73 @@ spec:
                           properties: {}
                           x-kubernetes-preserve-unknown-fields: true
                         imagePullSecrets:
-                          description: Secrets with which the image is pulled, as in a pod.
+                          description: Image pull Secrets, as in a pod.
                           type: array
                           items:
                             type: object
                             properties: {}
                             x-kubernetes-preserve-unknown-fields: true
-                  description: Controllers with pods of their own. spec.members are brokers alone then. A cluster has them from
-                    its beginning, or never.
+                  description: Dedicated controller pods. With them, spec.members counts brokers only. They can only be enabled
+                    when the cluster is created.
                 storage:
                   default:
                     size: 10Gi
-                  description: The volume of each member.
+                  description: The PVC of each member.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 moveRate:
                   default: 50Mi
-                  description: How much a second each member sends and receives at most for partitions that move from one member
-                    to another. "0" pauses that.
+                  description: Throttle for partition reassignment, in bytes per second that each member sends and receives. "0"
+                    pauses reassignment.
                   type: string
                   pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                 config:
-                  description: "Settings of Kafka, as in server.properties, e.g. {log.retention.hours: 24}. Members restart for
-                    them, one after another."
+                  description: "server.properties settings, e.g. {log.retention.hours: 24}. A change causes a rolling restart."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 externalAccess:
-                  description: Clients outside the Kubernetes cluster reach each member, by a service of its own. They need a
-                    password, so there must be spec.users.
+                  description: Exposes each member outside the Kubernetes cluster through its own Service. Requires spec.users,
+                    because external clients must authenticate.
                   type: object
                   properties:
                     type:
@@ -2968,15 +2965,16 @@ spec:
                       enum:
                         - LoadBalancer
                         - NodePort
-                      description: "Of the services: each member has a load balancer, or a port of all nodes."
+                      description: "Service type: a load balancer or a node port for each member."
                     host:
                       type: string
                       maxLength: 200
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
-                      description: What clients outside call it. With NodePort, a name or address of the nodes. With LoadBalancer,
-                        each member has a name below this one, e.g. shop-1.db.example.com.
+                      description: Host name for external clients. With NodePort, a name or address of the nodes. With LoadBalancer,
+                        each member gets a subdomain of it, e.g. shop-1.db.example.com.
                     annotations:
-                      description: Annotations of these services, e.g. the one by which your cloud makes a load balancer internal.
+                      description: Annotations for these Services, e.g. to request an internal load balancer from your cloud
+                        provider.
                       type: object
                       additionalProperties:
                         type: string
@@ -2990,35 +2988,35 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The name of the topic.
+                        description: Topic name.
                       partitions:
                         default: 1
-                        description: How many partitions it has. More can be added, and none taken away.
+                        description: Number of partitions. It can be increased, but not decreased.
                         type: integer
                         minimum: 1
                         maximum: 10000
                         format: int32
                       copies:
-                        description: "How many copies of each partition it is made with: three if absent, or as many as there are
-                          members."
+                        description: Replication factor at topic creation. Defaults to 3, or to the number of members if that is
+                          lower.
                         type: integer
                         minimum: 1
                         format: int64
                       config:
-                        description: "Settings of the topic, e.g. {retention.ms: 86400000}."
+                        description: "Topic configuration, e.g. {retention.ms: 86400000}."
                         type: object
                         additionalProperties:
                           x-kubernetes-preserve-unknown-fields: true
                     required:
                       - name
-                  description: Topics that are made, and kept as they are described here. One that you take out of the list
-                    stays, with its messages.
+                  description: Topics to create and reconcile. Removing a topic from the list deletes neither the topic nor its
+                    messages.
                 password:
-                  description: That of the user "app", where there is spec.users. It is in the Secret <name>-app.
+                  description: Password of the user "app", if spec.users is set. It is published in the Secret <name>-app.
                   type: object
                   properties:
                     secret:
-                      description: The Secret that has it, as "password". If absent, one is made.
+                      description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
                 users:
@@ -3030,26 +3028,27 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name that it comes with.
+                        description: User name.
                       secret:
                         type: string
                         minLength: 1
-                        description: The Secret that has its password, as "password". When it changes there, it is changed here.
+                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
+                          in the database.
                       reads:
-                        description: Topics that it may read. "shop*" are all whose names begin with "shop".
+                        description: Topics that the user can read. "shop*" matches all names that start with "shop".
                         type: array
                         items:
                           type: string
                           pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
                       writes:
-                        description: Topics that it may write to, and make. "shop*" are all whose names begin with "shop".
+                        description: Topics that the user can write to and create. "shop*" matches all names that start with "shop".
                         type: array
                         items:
                           type: string
                           pattern: ^(\*|[A-Za-z0-9._-]{1,249}\*?)$
                       groups:
-                        description: Its consumer groups, and the ids of its transactions. If absent, those that begin with its own
-                          name. "shop*" are all whose names begin with "shop".
+                        description: The user's consumer groups and transactional IDs. Defaults to those that start with the user
+                          name. "shop*" matches all names that start with "shop".
                         type: array
                         items:
                           type: string
@@ -3057,8 +3056,8 @@ spec:
                     required:
                       - name
                       - secret
-                  description: Users beside "app", who may do everything. With this field, even if the list is empty, nobody
-                    comes without a password. It needs spec.tls.
+                  description: Users in addition to "app", which has all permissions. Setting this field, even to an empty list,
+                    makes all clients authenticate with a password. Requires spec.tls.
                 backup:
                   type: object
                   properties:
@@ -3066,28 +3065,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -3099,16 +3099,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -3120,48 +3120,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -3169,12 +3168,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -3182,12 +3181,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -3197,7 +3196,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -3207,8 +3206,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -3218,8 +3217,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -3234,7 +3232,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -3242,7 +3240,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -3252,117 +3250,118 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -3376,17 +3375,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -3394,14 +3393,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -3409,13 +3408,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -3423,43 +3422,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -3470,16 +3469,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Members desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -3487,7 +3486,7 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/mongodbs.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -3516,7 +3515,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A replica set of MongoDB, kept running by Quorate.
+          description: A MongoDB replica set managed by Quorate.
           type: object
           required:
             - spec
@@ -3534,21 +3533,21 @@ spec:
               properties:
                 version:
                   default: 8.0.23
-                  description: 'The version of MongoDB, e.g. "8.0.23": the tag of the image. The oldest is 4.4.2.'
+                  description: MongoDB version, used as the image tag, e.g. "8.0.23". The minimum is 4.4.2.
                   type: string
                   pattern: ^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$
                 featureCompatibilityVersion:
-                  description: The version whose features the members use, e.g. "7.0". As long as it stays, you can go back to
-                    that version. If absent, it is raised as soon as all members run a newer one.
+                  description: Pins the feature compatibility version (FCV), e.g. "7.0", so that you can downgrade to that
+                    version. If unset, the FCV is raised as soon as all members run a newer version.
                   type: string
                   pattern: ^[0-9]+\.[0-9]+$
                 image:
                   default: docker.io/library/mongo
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 members:
                   default: 3
-                  description: How many members there are. Three can lose one of them, five can lose two. Seven of them vote.
+                  description: Number of members. 3 tolerate one failure, 5 tolerate two. At most 7 vote.
                   type: integer
                   minimum: 1
                   maximum: 50
@@ -3556,39 +3555,40 @@ spec:
                 storage:
                   default:
                     size: 10Gi
-                  description: The volume of each member.
+                  description: The PVC of each member.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 config:
-                  description: "Settings of MongoDB, as in mongod.conf, e.g. {operationProfiling: {mode: slowOp}}."
+                  description: "mongod.conf settings, e.g. {operationProfiling: {mode: slowOp}}."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 password:
                   default: {}
-                  description: That of the user "app", who owns the database "app". It is in the Secret <name>-app.
+                  description: Password of the user "app", which owns the database "app". It is published in the Secret
+                    <name>-app.
                   type: object
                   properties:
                     secret:
-                      description: The Secret that has it, as "password". If absent, one is made.
+                      description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
                 users:
-                  description: Users beside "app". They come by way of the database "app", and may write to those that belong to
-                    them.
+                  description: Users in addition to "app". They authenticate against the database "app" and can write to the
+                    databases they own.
                   type: array
                   items:
                     type: object
@@ -3597,16 +3597,17 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name that it comes with.
+                        description: User name.
                       secret:
                         type: string
                         minLength: 1
-                        description: The Secret that has its password, as "password". When it changes there, it is changed here.
+                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
+                          in the database.
                     required:
                       - name
                       - secret
                 databases:
-                  description: 'Databases beside "app". One that you take out stays as it is: drop it yourself.'
+                  description: Databases in addition to "app". Removing one from the list does not drop it.
                   type: array
                   items:
                     type: object
@@ -3615,41 +3616,40 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name of the database.
+                        description: Database name.
                       owner:
                         default: app
-                        description: The user who may do everything in it.
+                        description: User with all privileges on the database.
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
                     required:
                       - name
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 backup:
                   type: object
@@ -3658,28 +3658,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -3691,16 +3692,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -3712,48 +3713,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -3761,12 +3761,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -3774,12 +3774,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -3789,7 +3789,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -3799,8 +3799,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -3810,8 +3810,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -3826,7 +3825,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -3834,7 +3833,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -3844,117 +3843,118 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -3968,17 +3968,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -3986,14 +3986,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -4001,13 +4001,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -4015,43 +4015,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -4062,16 +4062,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Members desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -4079,7 +4079,7 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/mysqlbackups.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4108,7 +4108,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A backup of some databases of a MySQL cluster. It is made once, when the resource is created.
+          description: A backup of selected databases of a MySQL cluster. It runs once, when the resource is created.
           type: object
           required:
             - spec
@@ -4130,10 +4130,10 @@ spec:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
-                  description: The Cluster, in the same namespace.
+                  description: The Cluster to back up, in the same namespace.
                 executor:
                   type: object
                   properties:
@@ -4149,16 +4149,16 @@ spec:
                               name:
                                 type: string
                                 minLength: 1
-                                description: Its name.
+                                description: Database name.
                             required:
                               - name
-                          description: The databases that are kept.
+                          description: Databases to back up.
                       required:
                         - databases
-                      description: The one program that there is for it.
+                      description: Options for mysqldump, the only supported executor.
                   required:
                     - mysqldump
-                  description: What is kept.
+                  description: What to back up.
                 storageProvider:
                   type: object
                   properties:
@@ -4166,36 +4166,37 @@ spec:
                       type: object
                       properties:
                         region:
-                          description: The region of the bucket; us-east-1 if absent.
+                          description: Bucket region. Defaults to us-east-1.
                           type: string
                         endpoint:
-                          description: The host name or the URL of the store, where it is not Amazon's.
+                          description: Host name or URL of the object storage, if it is not Amazon S3.
                           type: string
                         bucket:
                           type: string
                           minLength: 3
-                          description: The name of the bucket.
+                          description: Bucket name.
                         forcePathStyle:
-                          description: Whether the bucket is named in the path and not in the host name.
+                          description: "Use path-style addressing: the bucket is in the URL path, not in the host name."
                           type: boolean
                         credentialsSecret:
-                          description: The Secret with accessKey and secretKey. Without it, the surroundings let us in.
+                          description: Secret with the keys accessKey and secretKey. If unset, ambient credentials are used.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: Its name.
+                              description: Name of the referenced object.
                           required:
                             - name
                       required:
                         - bucket
-                      description: Amazon S3, or a store that speaks as it does.
+                      description: Amazon S3 or S3-compatible object storage.
                   required:
                     - s3
-                  description: Where it is kept.
+                  description: Backup destination.
                 scheduledMember:
-                  description: The archived operator wrote it when it began. Quorate leaves alone what has it.
+                  description: Set by the archived operator when it started the operation. Quorate ignores resources that have
+                    it.
                   type: string
               required:
                 - cluster
@@ -4205,7 +4206,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -4219,67 +4220,67 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 outcome:
-                  description: What has come of it.
+                  description: Result of the backup.
                   type: object
                   properties:
                     location:
-                      description: The name of its file in the bucket.
+                      description: Name of the backup file in the bucket.
                       type: string
                 timeStarted:
-                  description: When it began.
+                  description: Start time.
                   type: string
                 timeCompleted:
-                  description: When it was complete.
+                  description: Completion time.
                   type: string
       subresources:
         status: {}
@@ -4287,15 +4288,15 @@ spec:
         - name: Cluster
           type: string
           jsonPath: .spec.cluster.name
-          description: Whose data it is.
+          description: Source cluster.
         - name: Location
           type: string
           jsonPath: .status.outcome.location
-          description: The name of its file, once it is complete.
+          description: Name of the backup file, once complete.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/mysqlbackupschedules.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4324,7 +4325,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Creates backups of some databases of a MySQL cluster by a schedule.
+          description: Creates scheduled backups of selected databases of a MySQL cluster.
           type: object
           required:
             - spec
@@ -4342,7 +4343,7 @@ spec:
               properties:
                 schedule:
                   type: string
-                  description: When backups are made, as cron writes it, in UTC.
+                  description: Backup schedule in cron format, in UTC.
                 backupTemplate:
                   type: object
                   properties:
@@ -4352,10 +4353,10 @@ spec:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the referenced object.
                       required:
                         - name
-                      description: The Cluster, in the same namespace.
+                      description: The Cluster to back up, in the same namespace.
                     executor:
                       type: object
                       properties:
@@ -4371,16 +4372,16 @@ spec:
                                   name:
                                     type: string
                                     minLength: 1
-                                    description: Its name.
+                                    description: Database name.
                                 required:
                                   - name
-                              description: The databases that are kept.
+                              description: Databases to back up.
                           required:
                             - databases
-                          description: The one program that there is for it.
+                          description: Options for mysqldump, the only supported executor.
                       required:
                         - mysqldump
-                      description: What is kept.
+                      description: What to back up.
                     storageProvider:
                       type: object
                       properties:
@@ -4388,36 +4389,37 @@ spec:
                           type: object
                           properties:
                             region:
-                              description: The region of the bucket; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The host name or the URL of the store, where it is not Amazon's.
+                              description: Host name or URL of the object storage, if it is not Amazon S3.
                               type: string
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name."
                               type: boolean
                             credentialsSecret:
-                              description: The Secret with accessKey and secretKey. Without it, the surroundings let us in.
+                              description: Secret with the keys accessKey and secretKey. If unset, ambient credentials are used.
                               type: object
                               properties:
                                 name:
                                   type: string
                                   minLength: 1
-                                  description: Its name.
+                                  description: Name of the referenced object.
                               required:
                                 - name
                           required:
                             - bucket
-                          description: Amazon S3, or a store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                       required:
                         - s3
-                      description: Where it is kept.
+                      description: Backup destination.
                     scheduledMember:
-                      description: The archived operator wrote it when it began. Quorate leaves alone what has it.
+                      description: Set by the archived operator when it started the operation. Quorate ignores resources that have
+                        it.
                       type: string
                   required:
                     - cluster
@@ -4431,7 +4433,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -4445,57 +4447,57 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 lastBackup:
-                  description: When the last Backup was due that it has created.
+                  description: Scheduled time of the last Backup created.
                   type: string
       subresources:
         status: {}
@@ -4503,11 +4505,11 @@ spec:
         - name: Schedule
           type: string
           jsonPath: .spec.schedule
-          description: When backups are made.
+          description: Backup schedule.
         - name: Last
           type: date
           jsonPath: .status.lastBackup
-          description: When the last one was due.
+          description: Scheduled time of the last Backup created.
 ---
 # Source: quorate/templates/crds/mysqlclusters.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -4537,7 +4539,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: MySQL with group replication, kept running by Quorate.
+          description: A MySQL Group Replication cluster managed by Quorate.
           type: object
           required:
             - spec
@@ -4555,22 +4557,22 @@ spec:
               properties:
                 members:
                   default: 3
-                  description: How many servers there are. One takes writes. 3 survive the loss of one, 5 that of two.
+                  description: Number of members, one of which is the primary. 3 tolerate one failure, 5 tolerate two.
                   type: integer
                   minimum: 1
                   maximum: 9
                   format: int32
                 version:
                   default: 8.4.2
-                  description: 'The version of MySQL, e.g. "8.4.2": the tag of the image.'
+                  description: MySQL version, used as the image tag, e.g. "8.4.2".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 repository:
                   default: docker.io/library/mysql
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 imagePullSecret:
-                  description: Secrets with which the image is pulled.
+                  description: Image pull Secrets.
                   type: array
                   items:
                     type: object
@@ -4578,20 +4580,20 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                 baseServerId:
                   default: 1000
-                  description: The number of a member is added to it, and the sum is MySQL's server_id.
+                  description: Each member's server_id is this value plus the member's ordinal.
                   type: integer
                   minimum: 1
                   maximum: 4294967286
                   format: int64
                 multiMaster:
-                  description: Whether every member takes writes. Of two that change the same row at once, one is rolled back.
+                  description: "Multi-primary mode: every member accepts writes. If two transactions change the same row
+                    concurrently, one is rolled back."
                   type: boolean
                 hostNetwork:
-                  description: Whether members have the network of their nodes. Then each needs a node of its own, with port
-                    3306.
+                  description: Runs the members in the host network. Each then needs its own node, with port 3306 free.
                   type: boolean
                 nodeSelector:
-                  description: Only nodes with these labels run members.
+                  description: Node selector of the member pods.
                   type: object
                   additionalProperties:
                     type: string
@@ -4618,7 +4620,7 @@ spec:
                       resources:
                         requests:
                           storage: 10Gi
-                  description: The claim of each member. Its data is there again when its pod is lost.
+                  description: Template for each member's PVC. The data survives the loss of the pod.
                   type: object
                   properties:
                     spec:
@@ -4629,7 +4631,7 @@ spec:
                     - spec
                   x-kubernetes-preserve-unknown-fields: true
                 backupVolumeClaimTemplate:
-                  description: "Accepted for compatibility: a backup needs no volume, so it is not used."
+                  description: Ignored, and accepted for compatibility. Backups need no volume.
                   type: object
                   properties:
                     spec:
@@ -4640,39 +4642,39 @@ spec:
                     - spec
                   x-kubernetes-preserve-unknown-fields: true
                 rootPasswordSecret:
-                  description: The Secret that has the password of the user root, as "password". If absent, one is made, and is
-                    in the Secret <name>-app.
+                  description: Secret with the root password in the key "password". If unset, a password is generated and
+                    published in the Secret <name>-app.
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
                 config:
-                  description: The ConfigMap that has settings of MySQL, as "my.cnf". A change of it reaches members while they
-                    run, or by restarts if MySQL needs them. Another name restarts them.
+                  description: ConfigMap with MySQL settings in the key "my.cnf". Changes are applied online, or by restarts
+                    where MySQL requires them. Switching to another ConfigMap restarts the members.
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
                 sslSecret:
-                  description: "The Secret that has the certificate of all members: ca.crt, tls.crt and tls.key."
+                  description: "Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key."
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
                 resources:
-                  description: What members get of their nodes.
+                  description: Compute resources of the members.
                   type: object
                   properties:
                     server:
@@ -4681,12 +4683,12 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     agent:
-                      description: "Accepted for compatibility: there is no agent, so it is not used."
+                      description: Ignored, and accepted for compatibility. There is no agent.
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                 users:
-                  description: Users beside "root". One that you take out may not come any more; what is its own stays.
+                  description: Users in addition to "root". A user removed from the list can no longer log in. Its data is kept.
                   type: array
                   items:
                     type: object
@@ -4695,16 +4697,17 @@ spec:
                         type: string
                         maxLength: 32
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name that it comes with.
+                        description: User name.
                       secret:
                         type: string
                         minLength: 1
-                        description: The Secret that has its password, as "password". When it changes there, it is changed here.
+                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
+                          in the database.
                     required:
                       - name
                       - secret
                 databases:
-                  description: "Databases that are made. One that you take out stays as it is: drop it yourself."
+                  description: Databases to create. Removing one from the list does not drop it.
                   type: array
                   items:
                     type: object
@@ -4713,10 +4716,10 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name of the database.
+                        description: Database name.
                       owner:
                         default: root
-                        description: The user who may do everything in it.
+                        description: User with all privileges on the database.
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
@@ -4729,28 +4732,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -4762,16 +4766,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -4783,48 +4787,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -4832,12 +4835,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -4845,25 +4848,25 @@ spec:
                         - monthly
                     continuous:
                       default: false
-                      description: "Whether all that is written is kept as well, within seconds: then a Restore can go back to any
-                        moment, and not only to a backup."
+                      description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
+                        "at".
                       type: boolean
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 storage:
-                  description: Of the claims of the members.
+                  description: Settings for the members' PVCs.
                   type: object
                   properties:
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -4873,7 +4876,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -4883,8 +4886,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -4894,8 +4897,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -4910,7 +4912,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -4918,7 +4920,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -4928,118 +4930,119 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
               x-kubernetes-preserve-unknown-fields: true
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -5053,17 +5056,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -5071,14 +5074,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -5086,13 +5089,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -5100,43 +5103,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -5147,16 +5150,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Desired number of members.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -5164,7 +5167,7 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/mysqlrestores.mysql.oracle.com.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5193,7 +5196,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Loads the databases of a Backup into a MySQL cluster that runs.
+          description: Restores the databases of a Backup into a running MySQL cluster.
           type: object
           required:
             - spec
@@ -5215,22 +5218,23 @@ spec:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
-                  description: The Cluster that gets the data, in the same namespace.
+                  description: The Cluster to restore into, in the same namespace.
                 backup:
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
-                  description: The Backup, in the same namespace. It may be of another cluster.
+                  description: The Backup to restore, in the same namespace. It can come from another cluster.
                 scheduledMember:
-                  description: The archived operator wrote it when it began. Quorate leaves alone what has it.
+                  description: Set by the archived operator when it started the operation. Quorate ignores resources that have
+                    it.
                   type: string
               required:
                 - cluster
@@ -5239,7 +5243,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -5253,60 +5257,60 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 timeStarted:
-                  description: When it began.
+                  description: Start time.
                   type: string
                 timeCompleted:
-                  description: When it was complete.
+                  description: Completion time.
                   type: string
       subresources:
         status: {}
@@ -5314,15 +5318,15 @@ spec:
         - name: Backup
           type: string
           jsonPath: .spec.backup.name
-          description: The backup.
+          description: Source backup.
         - name: Cluster
           type: string
           jsonPath: .spec.cluster.name
-          description: Who gets its data.
+          description: Target cluster.
         - name: Completed
           type: date
           jsonPath: .status.timeCompleted
-          description: When the cluster had all of it.
+          description: Completion time.
 ---
 # Source: quorate/templates/crds/nats.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5351,7 +5355,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A cluster of NATS servers that keep streams (JetStream), kept running by Quorate.
+          description: A NATS cluster with JetStream, managed by Quorate.
           type: object
           required:
             - spec
@@ -5369,16 +5373,17 @@ spec:
               properties:
                 version:
                   default: 2.14.5
-                  description: The version of NATS, e.g. "2.14.5".
+                  description: NATS version, e.g. "2.14.5".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
                 image:
                   default: docker.io/library/nats
-                  description: "The image without its tag. The tag is <version>-alpine: the start script needs a shell."
+                  description: Container image, without the tag. The tag is <version>-alpine, because the start script needs a
+                    shell.
                   type: string
                 members:
                   default: 3
-                  description: How many servers there are. Three can lose one of them, five can lose two.
+                  description: Number of members. 3 tolerate one failure, 5 tolerate two.
                   type: integer
                   minimum: 3
                   maximum: 5
@@ -5386,21 +5391,21 @@ spec:
                 storage:
                   default:
                     size: 10Gi
-                  description: The volume of each member, for its streams.
+                  description: The PVC of each member, which stores its streams.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 backup:
                   type: object
@@ -5409,28 +5414,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -5442,16 +5448,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -5463,48 +5469,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -5512,12 +5517,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -5525,12 +5530,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -5540,7 +5545,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -5550,8 +5555,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -5561,8 +5566,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -5577,7 +5581,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -5585,7 +5589,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -5595,117 +5599,118 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -5719,17 +5724,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -5737,14 +5742,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -5752,13 +5757,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -5766,43 +5771,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -5813,16 +5818,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Members desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -5830,7 +5835,7 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/postgreses.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -5859,7 +5864,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: PostgreSQL with replicas, kept running by Quorate.
+          description: A PostgreSQL primary with replicas, managed by Quorate.
           type: object
           required:
             - spec
@@ -5877,17 +5882,17 @@ spec:
               properties:
                 version:
                   default: "17.12"
-                  description: 'The version of PostgreSQL, e.g. "17.12": the tag of the image.'
+                  description: PostgreSQL version, used as the image tag, e.g. "17.12".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/postgres
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 members:
                   default: 3
-                  description: How many servers there are. One takes writes, and each write is confirmed when half of the others
-                    have it, too.
+                  description: "Number of members, one of which is the primary. Replication is synchronous: a commit is
+                    acknowledged once half of the replicas have it."
                   type: integer
                   minimum: 1
                   maximum: 9
@@ -5895,38 +5900,40 @@ spec:
                 storage:
                   default:
                     size: 10Gi
-                  description: The volume of each member. Its data is there again when its pod is lost.
+                  description: The PVC of each member. The data survives the loss of the pod.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 config:
-                  description: "Settings of PostgreSQL, as in postgresql.conf, e.g. {work_mem: 16MB}."
+                  description: "postgresql.conf settings, e.g. {work_mem: 16MB}."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 password:
                   default: {}
-                  description: That of the user "app", who owns the database "app". It is in the Secret <name>-app.
+                  description: Password of the user "app", which owns the database "app". It is published in the Secret
+                    <name>-app.
                   type: object
                   properties:
                     secret:
-                      description: The Secret that has it, as "password". If absent, one is made.
+                      description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
                 users:
-                  description: Users beside "app". One that you take out may not come any more; what is its own stays.
+                  description: Users in addition to "app". A user removed from the list is set to NOLOGIN. The objects it owns
+                    are kept.
                   type: array
                   items:
                     type: object
@@ -5935,16 +5942,17 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name that it comes with.
+                        description: User name.
                       secret:
                         type: string
                         minLength: 1
-                        description: The Secret that has its password, as "password". When it changes there, it is changed here.
+                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
+                          in the database.
                     required:
                       - name
                       - secret
                 databases:
-                  description: 'Databases beside "app". One that you take out stays as it is: drop it yourself.'
+                  description: Databases in addition to "app". Removing one from the list does not drop it.
                   type: array
                   items:
                     type: object
@@ -5953,41 +5961,40 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name of the database.
+                        description: Database name.
                       owner:
                         default: app
-                        description: The user who may do everything in it.
+                        description: User with all privileges on the database.
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
                     required:
                       - name
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 backup:
                   type: object
@@ -5996,28 +6003,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -6029,16 +6037,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -6050,48 +6058,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -6099,12 +6106,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -6112,17 +6119,17 @@ spec:
                         - monthly
                     continuous:
                       default: false
-                      description: "Whether all that is written is kept as well, within seconds: then a Restore can go back to any
-                        moment, and not only to a backup."
+                      description: Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore's
+                        "at".
                       type: boolean
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -6132,7 +6139,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -6142,8 +6149,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -6153,8 +6160,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -6169,7 +6175,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -6177,7 +6183,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -6187,117 +6193,118 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -6311,17 +6318,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -6329,14 +6336,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -6344,13 +6351,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -6358,43 +6365,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -6405,16 +6412,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Members desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -6422,7 +6429,7 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/presets.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6451,7 +6458,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Values and limits for the clusters of its namespace that name it in spec.preset.
+          description: Defaults and limits for the clusters in the same namespace that reference it in spec.preset.
           type: object
           required:
             - spec
@@ -6470,28 +6477,28 @@ spec:
                 kind:
                   type: string
                   minLength: 1
-                  description: The kind of the clusters that it is for, as their resources say it.
+                  description: Resource kind of the clusters that this Preset applies to.
                 values:
                   default: {}
-                  description: Fields of the spec of that kind. A cluster takes those that it does not set itself, once.
+                  description: Default spec fields for that kind. They are copied once into each cluster that does not set them.
                   type: object
                   properties: {}
                   x-kubernetes-preserve-unknown-fields: true
                 limits:
                   default: {}
-                  description: What a cluster may set, by the path of the field, e.g. "storage.size". All else is free.
+                  description: Limits on a cluster's spec, by field path, e.g. "storage.size". Other fields are unrestricted.
                   type: object
                   additionalProperties:
                     type: object
                     properties:
                       min:
-                        description: 'The least: a whole number, or a quantity such as "1Gi".'
+                        description: 'Minimum: an integer, or a quantity such as "1Gi".'
                         x-kubernetes-int-or-string: true
                       max:
-                        description: The most.
+                        description: Maximum.
                         x-kubernetes-int-or-string: true
                       oneOf:
-                        description: The values that are allowed. A field with a single one cannot be changed.
+                        description: Allowed values. A single value fixes the field.
                         minItems: 1
                         type: array
                         items:
@@ -6502,7 +6509,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -6516,57 +6523,57 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Whether it fits its kind.
+                  description: Whether the Preset is valid for its kind.
                   type: string
                   enum:
                     - Valid
@@ -6577,15 +6584,15 @@ spec:
         - name: For
           type: string
           jsonPath: .spec.kind
-          description: The kind that it is for.
+          description: Resource kind of the clusters that this Preset applies to.
         - name: Phase
           type: string
           jsonPath: .status.phase
-          description: Whether it fits that kind.
+          description: Whether the Preset is valid for its kind.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/redises.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -6614,7 +6621,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A Redis Cluster, or one Redis with replicas, kept running by Quorate.
+          description: A Redis Cluster, or a single Redis primary with replicas, managed by Quorate.
           type: object
           required:
             - spec
@@ -6632,25 +6639,25 @@ spec:
               properties:
                 version:
                   default: 8.2.9
-                  description: 'The version of Redis, e.g. "8.2.9": the tag of the image.'
+                  description: Redis version, used as the image tag, e.g. "8.2.9".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/redis
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 shards:
                   default: 3
-                  description: Over how many primaries the keys are spread. With 1, there is no Redis Cluster, and any client
-                    will do. It cannot become more later, nor more become 1.
+                  description: Number of shards, each with one primary. With 1, Redis Cluster is disabled and any client works.
+                    It cannot be changed from 1 to more, or from more to 1.
                   type: integer
                   minimum: 1
                   maximum: 100
                   format: int32
                 replicas:
                   default: 1
-                  description: How many copies each shard has beside its primary. Without any, a lost node takes its keys out of
-                    reach.
+                  description: Number of replicas per shard, in addition to the primary. With 0, losing a node makes its keys
+                    unavailable.
                   type: integer
                   minimum: 0
                   maximum: 5
@@ -6658,62 +6665,61 @@ spec:
                 storage:
                   default:
                     size: 10Gi
-                  description: The volume of each member. Its data is there again when its pod is lost.
+                  description: The PVC of each member. The data survives the loss of the pod.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 config:
-                  description: "Settings of Redis, as in redis.conf, e.g. {maxmemory: 2gb}."
+                  description: "redis.conf settings, e.g. {maxmemory: 2gb}."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 password:
-                  description: Clients need a password. It is in the Secret <name>-app. Once there is one, the cluster keeps
-                    having one.
+                  description: Requires clients to authenticate with a password, which is published in the Secret <name>-app.
+                    Once enabled, it cannot be disabled.
                   type: object
                   properties:
                     secret:
-                      description: The Secret that has it, as "password". If absent, one is made.
+                      description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 backup:
                   type: object
@@ -6722,28 +6728,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -6755,16 +6762,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -6776,48 +6783,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -6825,12 +6831,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -6838,12 +6844,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -6853,7 +6859,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -6863,8 +6869,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -6874,8 +6880,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -6890,7 +6895,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -6898,7 +6903,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -6908,117 +6913,118 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -7032,17 +7038,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -7050,14 +7056,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -7065,13 +7071,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -7079,43 +7085,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -7123,16 +7129,16 @@ spec:
       additionalPrinterColumns:
         - name: Shards
           jsonPath: .spec.shards
-          description: Shards wanted.
+          description: Shards desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -7140,7 +7146,7 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/restores.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7169,7 +7175,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Makes a cluster with the data of a backup.
+          description: Restores a backup into a cluster.
           type: object
           required:
             - spec
@@ -7186,39 +7192,41 @@ spec:
               type: object
               properties:
                 backup:
-                  description: The name of a Backup in the same namespace. Where that is gone, say "from" instead.
+                  description: Name of a Backup in the same namespace. If that resource no longer exists, use "from".
                   type: string
                   minLength: 1
                 from:
-                  description: Where a backup is whose resource is gone, e.g. with the Kubernetes cluster that it was in.
+                  description: Location of a backup whose Backup resource no longer exists, e.g. after the loss of the
+                    Kubernetes cluster.
                   type: object
                   properties:
                     to:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -7230,16 +7238,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -7251,75 +7259,75 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     kind:
                       type: string
                       minLength: 1
-                      description: The "kind" in the resource of the cluster that it is of.
+                      description: Resource kind of the source cluster.
                     location:
                       type: string
                       minLength: 1
-                      description: The folder of the backup there, as status.location of the Backup said.
+                      description: Directory of the backup at the destination, as in the Backup's status.location.
                   required:
                     - to
                     - kind
                     - location
                 of:
-                  description: 'The cluster whose last backup it is, or the last before "at": instead of "backup" and "from".'
+                  description: Restores this cluster's latest backup, or its latest before "at". Use it instead of "backup" and
+                    "from".
                   type: object
                   properties:
                     kind:
                       type: string
                       minLength: 1
-                      description: The "kind" in its resource.
+                      description: Resource kind of the cluster.
                     name:
                       type: string
                       minLength: 1
-                      description: Its name, in the same namespace. It may be gone by now.
+                      description: Name of the source cluster, in the same namespace. It does not have to exist any more.
                   required:
                     - kind
                     - name
                 at:
-                  description: The moment to go back to, e.g. "2026-12-24T10:00:00Z". The cluster has to have
-                    spec.backup.continuous. If absent, the backup is restored as it is.
+                  description: Target time for point-in-time recovery (PITR), e.g. "2026-12-24T10:00:00Z". Requires
+                    spec.backup.continuous on the source cluster. If unset, only the backup is restored.
                   type: string
                   format: date-time
                 cluster:
@@ -7328,26 +7336,26 @@ spec:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the target cluster.
                     replace:
                       default: false
-                      description: Whether there may be a cluster of that name. Then the backup replaces what that has, once it was
-                        read and found whole. The volumes of before stay for a day, or as long as
-                        storage.keepAfterDelete of the cluster says if that is longer.
+                      description: Allows restoring over an existing cluster of that name. Its data is replaced after the backup has
+                        been read and verified. The old PVCs are kept for one day, or for the cluster's
+                        storage.keepAfterDelete if that is longer.
                       type: boolean
                     spec:
-                      description: "The spec of a new one: other fields than those of the cluster that the backup is of, or all, if
-                        that one is gone."
+                      description: "Spec of the new cluster: overrides for the source cluster's spec, or the whole spec if the
+                        source no longer exists."
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                   required:
                     - name
-                  description: The cluster that begins with the backup.
+                  description: The cluster to restore into.
                 drill:
                   default: false
-                  description: Whether this only proves that the backup can be restored. The cluster has one member, and goes as
-                    soon as all that it has was read. So does this resource.
+                  description: Runs a restore test only. The backup is restored into a one-member cluster. After all its data
+                    has been read, the cluster and this Restore are deleted.
                   type: boolean
               required:
                 - cluster
@@ -7355,7 +7363,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -7370,57 +7378,57 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 state:
-                  description: How far it is.
+                  description: State of the restore.
                   type: string
                   enum:
                     - Waiting
@@ -7433,19 +7441,19 @@ spec:
         - name: Backup
           type: string
           jsonPath: .spec.backup
-          description: The backup.
+          description: Source backup.
         - name: Cluster
           type: string
           jsonPath: .spec.cluster.name
-          description: The cluster that begins with it.
+          description: The cluster to restore into.
         - name: State
           type: string
           jsonPath: .status.state
-          description: How far it is.
+          description: State of the restore.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/upgrades.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7474,7 +7482,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Brings clusters of one kind to another version, in waves. The first failure stops it.
+          description: Upgrades clusters of one kind to another version, in waves. It stops at the first failure.
           type: object
           required:
             - spec
@@ -7493,19 +7501,20 @@ spec:
                 kind:
                   type: string
                   minLength: 1
-                  description: The kind of the clusters, as their resources say it.
+                  description: Resource kind of the clusters to upgrade.
                 to:
                   type: string
                   pattern: ^[0-9A-Za-z][0-9A-Za-z._+-]{0,127}$
-                  description: Their new spec.version. Of a kind that has none, the tag of spec.image.
+                  description: New spec.version. For a kind without that field, the new tag of spec.image.
                 allowMajor:
                   default: false
-                  description: Clusters may go to another major version. Otherwise nothing begins if one would.
+                  description: Allows major version upgrades. Otherwise the Upgrade does not start if any cluster would change
+                    its major version.
                   type: boolean
                 selector:
                   default: {}
-                  description: Only clusters with these labels. It chooses among those of its own namespace, and those that name
-                    this in their label quorate.io/upgrades-by.
+                  description: Label selector for the clusters. It applies to clusters in the Upgrade's namespace, and to
+                    clusters that name that namespace in their label quorate.io/upgrades-by.
                   type: object
                   additionalProperties:
                     type: string
@@ -7514,19 +7523,19 @@ spec:
                     - 1
                     - 10%
                     - 50%
-                  description: "How many have the new version after each wave: a number, or a share. A last wave takes the
-                    rest."
+                  description: Cumulative number or percentage of clusters upgraded after each wave. A final wave upgrades the
+                    rest.
                   maxItems: 100
                   type: array
                   items:
                     x-kubernetes-int-or-string: true
                 wellFor:
                   default: 10m
-                  description: How long all that have the new version must be well before the next wave begins.
+                  description: How long all upgraded clusters must be healthy before the next wave starts.
                   x-kubernetes-int-or-string: true
                 paused:
                   default: false
-                  description: While true, no more clusters get the new version. Those that have begun go on.
+                  description: While true, no further cluster starts upgrading. Upgrades in progress continue.
                   type: boolean
               required:
                 - kind
@@ -7535,7 +7544,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -7549,57 +7558,57 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 state:
-                  description: How far it is. Stopped and Complete are final.
+                  description: State of the Upgrade. Stopped and Complete are final.
                   type: string
                   enum:
                     - Waiting
@@ -7608,10 +7617,10 @@ spec:
                     - Stopped
                     - Complete
                 wave:
-                  description: The wave that has begun last, e.g. "2 of 4".
+                  description: Most recently started wave, e.g. "2 of 4".
                   type: string
                 upgraded:
-                  description: How many are well with the new version, e.g. "3 of 30".
+                  description: Number of healthy clusters on the new version, e.g. "3 of 30".
                   type: string
       subresources:
         status: {}
@@ -7619,27 +7628,27 @@ spec:
         - name: Kind
           type: string
           jsonPath: .spec.kind
-          description: The kind of the clusters.
+          description: Resource kind of the clusters to upgrade.
         - name: To
           type: string
           jsonPath: .spec.to
-          description: Their new version.
+          description: Target version.
         - name: State
           type: string
           jsonPath: .status.state
-          description: How far it is.
+          description: State of the Upgrade.
         - name: Wave
           type: string
           jsonPath: .status.wave
-          description: The wave that has begun last.
+          description: Most recently started wave.
         - name: Upgraded
           type: string
           jsonPath: .status.upgraded
-          description: Well with the new version.
+          description: Healthy clusters on the new version.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/crds/zookeepers.quorate.io.yaml
 # Generated from the engine's schemas by "npm run generate".
@@ -7668,7 +7677,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A cluster of ZooKeeper servers, kept running by Quorate.
+          description: A ZooKeeper ensemble managed by Quorate.
           type: object
           required:
             - spec
@@ -7686,16 +7695,16 @@ spec:
               properties:
                 version:
                   default: 3.9.6
-                  description: 'The version of ZooKeeper, e.g. "3.9.6": the tag of the image.'
+                  description: ZooKeeper version, used as the image tag, e.g. "3.9.6".
                   type: string
                   pattern: ^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$
                 image:
                   default: docker.io/library/zookeeper
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 members:
                   default: 3
-                  description: How many servers there are. Three can lose one of them, five can lose two.
+                  description: Number of members. 3 tolerate one failure, 5 tolerate two.
                   type: integer
                   minimum: 1
                   maximum: 7
@@ -7703,54 +7712,52 @@ spec:
                 storage:
                   default:
                     size: 10Gi
-                  description: The volume of each member.
+                  description: The PVC of each member.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 config:
-                  description: "Settings of ZooKeeper, as in zoo.cfg, e.g. {maxClientCnxns: 100}. Members restart for them, one
-                    after another."
+                  description: "zoo.cfg settings, e.g. {maxClientCnxns: 100}. A change causes a rolling restart."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 backup:
                   type: object
@@ -7759,28 +7766,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -7792,16 +7800,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -7813,48 +7821,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -7862,12 +7869,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -7875,12 +7882,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -7890,7 +7897,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -7900,8 +7907,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -7911,8 +7918,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -7927,7 +7933,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -7935,7 +7941,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -7945,117 +7951,118 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -8069,17 +8076,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -8087,14 +8094,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -8102,13 +8109,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -8116,43 +8123,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -8163,16 +8170,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Members desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -8180,7 +8187,7 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 ---
 # Source: quorate/templates/observer.yaml
 ---

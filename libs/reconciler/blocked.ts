@@ -5,20 +5,21 @@ export const acceptLossAnnotation = 'quorate.io/accept-loss';
 
 /** Why a plan does not go on. */
 export const blockedSchema = z.object({
-  rule: z.string().describe('The rule that stands in the way.'),
-  evidence: z.string().describe('What was seen.'),
-  action: z.string().describe('What a person can do.'),
+  rule: z.string().describe('The rule that blocks progress.'),
+  evidence: z.string().describe('What Quorate observed.'),
+  action: z.string().describe('What you can do to unblock the cluster.'),
   loss: z
     .string()
     .optional()
     .describe(
-      `What is lost for good, where the cluster can go on without it: as the annotation ${acceptLossAnnotation} names it to accept that.`,
+      'What is permanently lost, if the cluster can continue without it. To accept the loss, set the annotation ' +
+        `${acceptLossAnnotation} to this value.`,
     ),
 });
 
 /** The same as it stands in the status, and of what is only planned, in `quorate plan`. */
 export const standingBlock = blockedSchema.extend({
-  since: z.string().describe('Since when it is blocked for this reason.'),
+  since: z.string().describe('When the cluster became blocked for this reason.'),
 });
 
 export type Blocked = z.infer<typeof blockedSchema>;

@@ -11,24 +11,26 @@ export const observedStatus = (conditionTypes: string) =>
       .array(
         z.object({
           type: z.string().describe(conditionTypes),
-          status: z.enum(['True', 'False', 'Unknown']).describe('Whether the condition holds.'),
-          reason: z.string().optional().describe('The situation in one word.'),
-          message: z.string().optional().describe('The situation in one sentence.'),
-          lastTransitionTime: z.string().optional().describe('Since when the status is what it is.'),
-          lastUpdateTime: z.string().optional().describe('When anything of this condition changed last.'),
+          status: z.enum(['True', 'False', 'Unknown']).describe('Status of the condition.'),
+          reason: z.string().optional().describe('Machine-readable reason for the status.'),
+          message: z.string().optional().describe('Human-readable explanation.'),
+          lastTransitionTime: z.string().optional().describe('When the status last changed.'),
+          lastUpdateTime: z.string().optional().describe('When any field of this condition last changed.'),
           observedGeneration: z
             .number()
             .int()
             .optional()
-            .describe('The generation of the resource that this was seen for.'),
+            .describe('The metadata.generation that this condition is based on.'),
         }),
       )
       .optional()
-      .describe('What holds at present, one entry a type.'),
-    blocked: standingBlock.optional().describe('Why Quorate does not go on; absent while it does.'),
+      .describe('Current conditions, one per type.'),
+    blocked: standingBlock
+      .optional()
+      .describe('Why Quorate cannot proceed. Absent unless the cluster is blocked.'),
     observedGeneration: z
       .number()
       .int()
       .optional()
-      .describe('The generation of the resource that this status is about.'),
+      .describe('The metadata.generation that this status is based on.'),
   });

@@ -90,7 +90,7 @@ test('kubectl explain teaches every field of the pod policy', async () => {
     // A field's line, and below it, indented, at least one line that describes it.
     assert.match(text, new RegExp(`^ {2,3}${field}\\t<[^>]*>.*\\n {4,5}\\S`, 'm'), `${field} is described`);
   }
-  assert.match(await stage.kubectl('explain', 'etcdcluster.spec.size'), /number of members wanted/);
+  assert.match(await stage.kubectl('explain', 'etcdcluster.spec.size'), /Desired number of members/);
   assert.match(await stage.kubectl('explain', 'etcdcluster.status.phase'), /Failed while quorum is lost/);
 });
 

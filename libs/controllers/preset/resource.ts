@@ -8,27 +8,27 @@ const amount = z.union([z.number().int(), quantity]);
 export const limits = z.record(
   z.string(),
   z.object({
-    min: amount.optional().describe('The least: a whole number, or a quantity such as "1Gi".'),
-    max: amount.optional().describe('The most.'),
-    oneOf: z
-      .array(z.unknown())
-      .min(1)
-      .optional()
-      .describe('The values that are allowed. A field with a single one cannot be changed.'),
+    min: amount.optional().describe('Minimum: an integer, or a quantity such as "1Gi".'),
+    max: amount.optional().describe('Maximum.'),
+    oneOf: z.array(z.unknown()).min(1).optional().describe('Allowed values. A single value fixes the field.'),
   }),
 );
 
 export type Limits = z.infer<typeof limits>;
 
 export const presetSpec = z.object({
-  kind: z.string().min(1).describe('The kind of the clusters that it is for, as their resources say it.'),
+  kind: z.string().min(1).describe('Resource kind of the clusters that this Preset applies to.'),
   values: z
     .looseObject({})
     .default({})
-    .describe('Fields of the spec of that kind. A cluster takes those that it does not set itself, once.'),
+    .describe(
+      'Default spec fields for that kind. They are copied once into each cluster that does not set them.',
+    ),
   limits: limits
     .default({})
-    .describe('What a cluster may set, by the path of the field, e.g. "storage.size". All else is free.'),
+    .describe(
+      'Limits on a cluster\'s spec, by field path, e.g. "storage.size". Other fields are unrestricted.',
+    ),
 });
 
 export type PresetSpec = z.infer<typeof presetSpec>;
@@ -40,19 +40,29 @@ export const presetResource = {
   plural: 'presets',
   singular: 'preset',
   shortNames: [],
-  description: 'Values and limits for the clusters of its namespace that name it in spec.preset.',
+  description: 'Defaults and limits for the clusters in the same namespace that reference it in spec.preset.',
   spec: presetSpec,
   status: observedStatus('Available: clusters can take it.').extend({
-    phase: z.enum(['Valid', 'Invalid']).optional().describe('Whether it fits its kind.'),
+    phase: z.enum(['Valid', 'Invalid']).optional().describe('Whether the Preset is valid for its kind.'),
   }),
   printerColumns: [
-    { name: 'For', type: 'string', jsonPath: '.spec.kind', description: 'The kind that it is for.' },
-    { name: 'Phase', type: 'string', jsonPath: '.status.phase', description: 'Whether it fits that kind.' },
+    {
+      name: 'For',
+      type: 'string',
+      jsonPath: '.spec.kind',
+      description: 'Resource kind of the clusters that this Preset applies to.',
+    },
+    {
+      name: 'Phase',
+      type: 'string',
+      jsonPath: '.status.phase',
+      description: 'Whether the Preset is valid for its kind.',
+    },
     {
       name: 'Age',
       type: 'date',
       jsonPath: '.metadata.creationTimestamp',
-      description: 'Since when it exists.',
+      description: 'Time since creation.',
     },
   ],
 } satisfies ResourceDefinition;

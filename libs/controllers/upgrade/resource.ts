@@ -10,20 +10,23 @@ import { observedStatus } from '../../reconciler/status.ts';
 export const upgradesByLabel = 'quorate.io/upgrades-by';
 
 export const upgradeSpec = z.object({
-  kind: z.string().min(1).describe('The kind of the clusters, as their resources say it.'),
+  kind: z.string().min(1).describe('Resource kind of the clusters to upgrade.'),
   to: z
     .string()
     .regex(/^[0-9A-Za-z][0-9A-Za-z._+-]{0,127}$/, 'a version')
-    .describe('Their new spec.version. Of a kind that has none, the tag of spec.image.'),
+    .describe('New spec.version. For a kind without that field, the new tag of spec.image.'),
   allowMajor: z
     .boolean()
     .default(false)
-    .describe('Clusters may go to another major version. Otherwise nothing begins if one would.'),
+    .describe(
+      'Allows major version upgrades. Otherwise the Upgrade does not start if any cluster would change its major version.',
+    ),
   selector: z
     .record(z.string(), z.string())
     .default({})
     .describe(
-      `Only clusters with these labels. It chooses among those of its own namespace, and those that name this in their label ${upgradesByLabel}.`,
+      "Label selector for the clusters. It applies to clusters in the Upgrade's namespace, and to clusters that " +
+        `name that namespace in their label ${upgradesByLabel}.`,
     ),
   waves: z
     .array(
@@ -32,15 +35,15 @@ export const upgradeSpec = z.object({
     .max(100)
     .default([1, '10%', '50%'])
     .describe(
-      'How many have the new version after each wave: a number, or a share. A last wave takes the rest.',
+      'Cumulative number or percentage of clusters upgraded after each wave. A final wave upgrades the rest.',
     ),
   wellFor: duration
     .default('10m')
-    .describe('How long all that have the new version must be well before the next wave begins.'),
+    .describe('How long all upgraded clusters must be healthy before the next wave starts.'),
   paused: z
     .boolean()
     .default(false)
-    .describe('While true, no more clusters get the new version. Those that have begun go on.'),
+    .describe('While true, no further cluster starts upgrading. Upgrades in progress continue.'),
 });
 
 export type UpgradeSpec = z.infer<typeof upgradeSpec>;
@@ -56,29 +59,37 @@ export const upgradeResource = {
   plural: 'upgrades',
   singular: 'upgrade',
   shortNames: [],
-  description: 'Brings clusters of one kind to another version, in waves. The first failure stops it.',
+  description: 'Upgrades clusters of one kind to another version, in waves. It stops at the first failure.',
   spec: upgradeSpec,
   status: observedStatus('Complete: all have the new version, and were well with it.').extend({
-    state: z.enum(states).optional().describe('How far it is. Stopped and Complete are final.'),
-    wave: z.string().optional().describe('The wave that has begun last, e.g. "2 of 4".'),
-    upgraded: z.string().optional().describe('How many are well with the new version, e.g. "3 of 30".'),
+    state: z.enum(states).optional().describe('State of the Upgrade. Stopped and Complete are final.'),
+    wave: z.string().optional().describe('Most recently started wave, e.g. "2 of 4".'),
+    upgraded: z
+      .string()
+      .optional()
+      .describe('Number of healthy clusters on the new version, e.g. "3 of 30".'),
   }),
   printerColumns: [
-    { name: 'Kind', type: 'string', jsonPath: '.spec.kind', description: 'The kind of the clusters.' },
-    { name: 'To', type: 'string', jsonPath: '.spec.to', description: 'Their new version.' },
-    { name: 'State', type: 'string', jsonPath: '.status.state', description: 'How far it is.' },
-    { name: 'Wave', type: 'string', jsonPath: '.status.wave', description: 'The wave that has begun last.' },
+    {
+      name: 'Kind',
+      type: 'string',
+      jsonPath: '.spec.kind',
+      description: 'Resource kind of the clusters to upgrade.',
+    },
+    { name: 'To', type: 'string', jsonPath: '.spec.to', description: 'Target version.' },
+    { name: 'State', type: 'string', jsonPath: '.status.state', description: 'State of the Upgrade.' },
+    { name: 'Wave', type: 'string', jsonPath: '.status.wave', description: 'Most recently started wave.' },
     {
       name: 'Upgraded',
       type: 'string',
       jsonPath: '.status.upgraded',
-      description: 'Well with the new version.',
+      description: 'Healthy clusters on the new version.',
     },
     {
       name: 'Age',
       type: 'date',
       jsonPath: '.metadata.creationTimestamp',
-      description: 'Since when it exists.',
+      description: 'Time since creation.',
     },
   ],
 } satisfies ResourceDefinition;

@@ -23,45 +23,53 @@ const fields = z.object({
     .min(0)
     .max(mostMembers)
     .default(3)
-    .describe('How many there are. Their names are <name>-0, <name>-1 and so on.'),
-  image: z.string().min(1).describe('The image of the members, with its tag.'),
-  command: z.array(z.string()).min(1).optional().describe('What they run; if absent, what the image runs.'),
+    .describe('Number of members. They are named <name>-0, <name>-1 and so on.'),
+  image: z.string().min(1).describe('Container image, including the tag.'),
+  command: z
+    .array(z.string())
+    .min(1)
+    .optional()
+    .describe('Container command. Defaults to the command of the image.'),
   ports: z
-    .object({ client: port.describe('Where clients come to.') })
+    .object({ client: port.describe('Client port.') })
     .catchall(port)
     .default({ client: 80 })
-    .describe('Where members listen, by the name of the port.'),
+    .describe('Ports that the members listen on, by port name.'),
   storage: storage
-    .extend({ path: z.string().regex(/^\//).default('/data').describe('The folder that it is seen at.') })
+    .extend({ path: z.string().regex(/^\//).default('/data').describe('Mount path of the volume.') })
     .optional()
     .describe(
-      'A volume for each member, which it keeps for life. Without it there is a folder that ends with the pod.',
+      "A PVC for each member, kept for the member's lifetime. If unset, the data is deleted with the pod.",
     ),
   ready: z
     .looseObject({})
     .optional()
     .describe(
-      'How a member tells that it is ready, as the readinessProbe of a container: {exec: {command: […]}} or {httpGet: {path: /, port: client}}.',
+      'Readiness probe, as in a container: {exec: {command: […]}} or {httpGet: {path: /, port: client}}.',
     ),
   role: question
     .optional()
     .describe(
-      'A command that prints in its last line what the member is, e.g. `primary`. `quorate status` shows it, and a `primary` or `leader` is restarted last.',
+      "Command that prints the member's role as its last line, e.g. `primary`. `quorate status` shows the role. " +
+        'A `primary` or `leader` is restarted last.',
     ),
   leave: question
     .optional()
     .describe(
-      'A command that says whether the member may stop or restart now: 0 is yes, any other exit code is no, and its last line says why.',
+      'Command that checks whether the member can stop or restart now. Exit code 0 allows it. Any other code ' +
+        'refuses, and the last line of output gives the reason.',
     ),
   save: command
     .optional()
     .describe(
-      'A program of the image, with its arguments, that writes a backup of the member at the address $(MEMBER) to its standard output. It runs in the pod of the backup, and is no script.',
+      'Program in the image, with its arguments, that writes a backup of the member at address $(MEMBER) to ' +
+        'stdout. It runs in the backup pod, not as a shell script.',
     ),
   load: command
     .optional()
     .describe(
-      'A command that reads such a backup from its standard input, and puts it on the volume. It runs there before a restored member starts.',
+      'Command that reads a backup from stdin and writes it to the volume. It runs before a ' +
+        'restored member starts.',
     ),
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
@@ -82,6 +90,6 @@ export type AppSpec = z.infer<typeof appSpec>;
 export const appResource = ownKind({
   kind: 'App',
   plural: 'apps',
-  description: 'Any ordered set of pods with names and volumes of their own, kept running by Quorate.',
+  description: 'An ordered set of pods with stable names and their own volumes, managed by Quorate.',
   spec: appSpec,
 });

@@ -19,11 +19,13 @@ const rack = z.object({
   name: z
     .string()
     .regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, 'lower-case letters, digits and dashes')
-    .describe('What Cassandra calls it.'),
+    .describe('Rack name in Cassandra.'),
   nodeSelector: z
     .record(z.string(), z.string())
     .optional()
-    .describe('Its members run on nodes with these labels, e.g. {topology.kubernetes.io/zone: eu-1a}.'),
+    .describe(
+      "Node labels that select where this rack's members run, e.g. {topology.kubernetes.io/zone: eu-1a}.",
+    ),
 });
 
 const racks = z
@@ -32,7 +34,8 @@ const racks = z
   .min(3, 'three at least: one for each copy of the data')
   .refine((all) => new Set(all.map(({ name }) => name)).size === all.length, 'each has a name of its own')
   .describe(
-    'Members are dealt out over these, and copies of a row are in different ones. A cluster has racks from its beginning, or never. More can be added.',
+    'Racks to distribute the members over. Replicas of a row are placed in different racks. Racks can only be ' +
+      'enabled when the cluster is created. More can be added later.',
   );
 
 const fields = z.object({
@@ -43,8 +46,8 @@ const fields = z.object({
       `${wholeVersion(versions.cassandra)}, from 4.1.0 on`,
     )
     .default(versions.cassandra.default)
-    .describe('The version of Cassandra, e.g. "5.0.9": the tag of the image.'),
-  image: repository.default('docker.io/library/cassandra').describe('The image without its tag.'),
+    .describe('Cassandra version, used as the image tag, e.g. "5.0.9".'),
+  image: repository.default('docker.io/library/cassandra').describe('Container image, without the tag.'),
   members: z
     .number()
     .int()
@@ -52,25 +55,28 @@ const fields = z.object({
     .max(mostMembers)
     .default(3)
     .describe(
-      'How many members there are. One joins or leaves at a time, and gets or gives its share of the data.',
+      'Number of members. They join or are decommissioned one at a time, streaming their share of the data.',
     ),
   racks: racks.optional(),
-  storage: storage.default({ size: '10Gi' }).describe('The volume of each member.'),
+  storage: storage.default({ size: '10Gi' }).describe('The PVC of each member.'),
   config: z
     .record(z.string(), z.unknown())
     .superRefine(checkSettings)
     .optional()
-    .describe(
-      'Settings of Cassandra, as in cassandra.yaml, e.g. {concurrent_writes: 64}. Members restart for them, one after another.',
-    ),
+    .describe('cassandra.yaml settings, e.g. {concurrent_writes: 64}. A change causes a rolling restart.'),
   password: password
     .default({})
-    .describe('That of the user "app", who may make keyspaces. It is in the Secret <name>-app.'),
-  users: usersNamed().optional().describe('Users beside "app". They may do what "app" grants them.'),
+    .describe(
+      'Password of the user "app", which can create keyspaces. It is published in the Secret <name>-app.',
+    ),
+  users: usersNamed()
+    .optional()
+    .describe('Users in addition to "app". They have the permissions that "app" grants them.'),
   repairEvery: duration
     .default('7d')
     .describe(
-      'How often each member compares its data with the others, e.g. "7d"; 0 leaves that to you. Rows that were deleted can come back where it takes longer than gc_grace_seconds, ten days.',
+      'Interval between repairs of each member, e.g. "7d". 0 disables scheduled repairs. Deleted rows can ' +
+        'reappear if repairs are further apart than gc_grace_seconds (ten days).',
     ),
   tls,
   backup: clusterBackup.optional(),
@@ -87,6 +93,6 @@ export type CassandraSpec = z.infer<typeof cassandraSpec>;
 export const cassandraResource = ownKind({
   kind: 'Cassandra',
   plural: 'cassandras',
-  description: 'A cluster of Cassandra, kept running by Quorate.',
+  description: 'A Cassandra cluster managed by Quorate.',
   spec: cassandraSpec,
 });

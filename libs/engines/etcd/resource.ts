@@ -20,33 +20,35 @@ import { checkSettings, conflicts, isForcing } from './config.ts';
 const pod = podSpec(['app', 'etcd_'])
   .extend({
     etcdEnv: variables(
-      'Environment of the etcd container; ETCD_… variables configure etcd where Quorate sets no flag.',
+      'Environment variables of the etcd container. ETCD_… variables apply where Quorate sets no flag.',
     ),
     persistentVolumeClaimSpec: passedOn
       .optional()
       .describe(
-        'A claim of this spec is made for each member, and a member whose pod is lost returns with its data. Without it a member lives as long as its pod.',
+        "Spec of each member's PVC. With it, a member keeps its data when its pod is lost. If unset, the member is lost with its pod.",
       ),
     busyboxImage: z
       .string()
       .optional()
-      .describe('Accepted for compatibility; no init container is needed, so it is not used.'),
+      .describe('Ignored, and accepted for compatibility. No init container is needed.'),
     DNSTimeoutInSecond: z
       .number()
       .int()
       .min(0)
       .optional()
-      .describe('Accepted for compatibility; etcd itself waits for its name to resolve, so it is not used.'),
+      .describe('Ignored, and accepted for compatibility. etcd itself waits for its name to resolve.'),
     ClusterDomain: z
       .string()
       .regex(/^[a-z0-9.-]*$/)
       .optional()
       .describe(
-        'Appended to the members\' names, e.g. "cluster.local" for <member>.<cluster>.<namespace>.svc.cluster.local.',
+        'DNS suffix of the member names, e.g. "cluster.local" for <member>.<cluster>.<namespace>.svc.cluster.local.',
       ),
   })
   .describe(
-    'How the pods of the members are made. A change reaches running members one after another, as an upgrade does; resources without a restart where Kubernetes can resize a pod. Of fewer than three members none is taken away for it, and the condition SpecApplied says what you can do.',
+    'Settings of the member pods. A change causes a rolling update. Resources change without a restart where ' +
+      'Kubernetes supports in-place resize. With fewer than three members, no member is taken down for a change, ' +
+      'and the condition SpecApplied lists your options.',
   );
 
 const secretName = (description: string) => z.string().min(1).optional().describe(description);
@@ -58,22 +60,23 @@ const givenTls = z
       .object({
         member: z
           .object({
-            peerSecret: secretName('Between members: peer.crt, peer.key and peer-ca.crt.'),
+            peerSecret: secretName('Secret for peer TLS, with peer.crt, peer.key and peer-ca.crt.'),
             serverSecret: secretName(
-              'For clients: server.crt, server.key and server-ca.crt, which checks the certificates of clients.',
+              'Secret for serving clients, with server.crt, server.key and server-ca.crt, the CA that verifies client certificates.',
             ),
           })
           .optional()
-          .describe('What members have.'),
+          .describe('TLS Secrets of the members.'),
         operatorSecret: secretName(
-          'With which Quorate comes to members: etcd-client.crt, etcd-client.key and etcd-client-ca.crt. It goes with serverSecret.',
+          'Secret that Quorate uses to connect to members, with etcd-client.crt, etcd-client.key and ' +
+            'etcd-client-ca.crt. Set it together with serverSecret.',
         ),
       })
       .optional()
-      .describe('Secrets of this namespace.'),
+      .describe('TLS Secrets, in the same namespace.'),
   })
   .optional()
-  .describe('Members speak TLS, with certificates that you give. Use tls to have them made.');
+  .describe('Enables TLS with certificates that you provide. To have certificates issued, use spec.tls.');
 
 /** The most members that a cluster can have. */
 export const mostMembers = 7;
@@ -84,15 +87,17 @@ const fields = z.object({
     .int()
     .min(1)
     .max(mostMembers)
-    .describe('The number of members wanted, 1 to 7. Odd numbers survive more: 3 lose one, 5 lose two.'),
+    .describe(
+      'Desired number of members, 1 to 7. Prefer an odd number: 3 tolerate one failure, 5 tolerate two.',
+    ),
   repository: repository
     .default('quay.io/coreos/etcd')
-    .describe('The image of the members without its tag; the tag is "v" and the version.'),
+    .describe('Container image, without the tag. The tag is v<version>.'),
   version: z
     .string(wholeVersion(versions.etcd))
     .regex(/^v?[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.etcd))
     .default(versions.etcd.default)
-    .describe('The version of etcd, e.g. "3.6.14".'),
+    .describe('etcd version, e.g. "3.6.14".'),
   preset,
   replaceAfter,
   paused,
@@ -100,13 +105,13 @@ const fields = z.object({
   storage: z
     .object({ keepAfterDelete })
     .optional()
-    .describe('Of the claims that are made by pod.persistentVolumeClaimSpec.'),
+    .describe('Settings for the PVCs created from pod.persistentVolumeClaimSpec.'),
   config: z
     .record(z.string(), z.unknown())
     .superRefine(checkSettings)
     .optional()
     .describe(
-      'Settings of etcd, by the names of its flags, e.g. {quota-backend-bytes: 8589934592}. A change restarts one member after another.',
+      'etcd settings by flag name, e.g. {quota-backend-bytes: 8589934592}. A change causes a rolling restart.',
     ),
   tls,
   TLS: givenTls,
@@ -129,7 +134,14 @@ export const etcdSpec = fields.superRefine((spec, context) => {
 export type EtcdSpec = z.infer<typeof etcdSpec>;
 
 const conditionTypes =
-  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating, ClaimPending, Unschedulable, ImagePull, DiskFull, ContainerFailing, PodFailed, CertificateExpiring or CertificateMissing). SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would stop it. VersionSupported: False if the version is end of life. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on (a rule of its own, or QuotaExceeded, AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
+  'Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in progress. ' +
+  'SpecApplied: False lists the fields not yet applied to running members. Degraded: the cluster has a ' +
+  'problem (DatabaseFull, DataCorrupt, NodeNotReady, PodTerminating, ClaimPending, Unschedulable, ImagePull, ' +
+  'DiskFull, ContainerFailing, PodFailed, CertificateExpiring or CertificateMissing). SurvivesNodeLoss, ' +
+  'SurvivesZoneLoss: False names the node or zone whose loss would stop the cluster. VersionSupported: False ' +
+  'if the version is end of life. Returned: the cluster started from the data of a deleted cluster of the ' +
+  'same name. Blocked: Quorate cannot or will not proceed (one of its own rules, or QuotaExceeded, ' +
+  'AdmissionRefused, WebhookFailed, SpecUnfit, Refused or Failing).';
 
 const { readyMembers, currentVersion, targetVersion, serviceName, binding, placement } = memberStatus.shape;
 
@@ -137,23 +149,20 @@ export const etcdStatus = observedStatus(conditionTypes).extend({
   phase: z
     .enum(['Creating', 'Running', 'Failed'])
     .optional()
-    .describe('Creating until all first members answer; Failed while quorum is lost; else Running.'),
+    .describe('Creating until all initial members respond, Failed while quorum is lost, otherwise Running.'),
   reason: z.string().optional().describe('Why the phase is Failed.'),
-  controlPaused: z
-    .boolean()
-    .optional()
-    .describe('Whether Quorate leaves the cluster alone because spec.paused asks it to.'),
-  size: z.number().int().optional().describe('The number of voting members that etcd itself lists.'),
+  controlPaused: z.boolean().optional().describe('Whether spec.paused has paused reconciliation.'),
+  size: z.number().int().optional().describe("Number of voting members in etcd's member list."),
   serviceName,
   binding,
-  clientPort: z.number().int().optional().describe('The port for clients.'),
+  clientPort: z.number().int().optional().describe('Client port.'),
   members: z
     .object({
-      ready: z.array(z.string()).optional().describe('Members that answer and reach quorum.'),
-      unready: z.array(z.string()).optional().describe('Members that do not answer, or do not vote yet.'),
+      ready: z.array(z.string()).optional().describe('Members that respond and have quorum.'),
+      unready: z.array(z.string()).optional().describe('Members that do not respond or do not vote yet.'),
     })
     .optional()
-    .describe('The members by name.'),
+    .describe('Member names, by readiness.'),
   placement,
   readyMembers,
   currentVersion,
@@ -176,36 +185,36 @@ export const etcdResource = {
   plural: 'etcdclusters',
   singular: 'etcdcluster',
   shortNames: ['etcd'],
-  description: 'A cluster of etcd, the consistent key-value store, kept running by Quorate.',
+  description: 'An etcd cluster managed by Quorate.',
   spec: etcdSpec,
   status: etcdStatus,
   printerColumns: [
-    { name: 'Size', type: 'integer', jsonPath: '.spec.size', description: 'Members wanted.' },
+    { name: 'Size', type: 'integer', jsonPath: '.spec.size', description: 'Desired number of members.' },
     {
       name: 'Ready',
       type: 'integer',
       jsonPath: '.status.readyMembers',
-      description: 'Members that answer and reach quorum.',
+      description: 'Members that respond and have quorum.',
     },
     {
       name: 'Version',
       type: 'string',
       jsonPath: '.status.currentVersion',
-      description: 'The version that runs.',
+      description: 'Running version.',
     },
     { name: 'Phase', type: 'string', jsonPath: '.status.phase', description: 'Creating, Running or Failed.' },
     {
       name: 'Reason',
       type: 'string',
       jsonPath: '.status.reason',
-      description: 'Why it failed.',
+      description: 'Reason for the failure.',
       priority: 1,
     },
     {
       name: 'Age',
       type: 'date',
       jsonPath: '.metadata.creationTimestamp',
-      description: 'Since when it exists.',
+      description: 'Time since creation.',
     },
   ],
   scale: { specReplicasPath: '.spec.size', statusReplicasPath: '.status.size' },

@@ -25,18 +25,18 @@ const controllers = z
       .max(5)
       .refine((count) => count % 2 === 1, '1, 3 or 5: an even number survives no more losses than one less')
       .default(3)
-      .describe('How many there are: 1, 3 or 5. All of them vote.'),
+      .describe('Number of controllers: 1, 3 or 5. All are voters.'),
     storage: z
       .object({
-        size: quantity.default('5Gi').describe('How much each controller has.'),
-        class: z.string().min(1).optional().describe('The storage class; that of the brokers if absent.'),
+        size: quantity.default('5Gi').describe('PVC size of each controller.'),
+        class: z.string().min(1).optional().describe('StorageClass name. Defaults to that of the brokers.'),
       })
       .default({ size: '5Gi' })
-      .describe('The volume of each controller.'),
-    pod: podSpec().optional().describe('Fields that they have in place of those in spec.pod.'),
+      .describe('The PVC of each controller.'),
+    pod: podSpec().optional().describe('Overrides fields of spec.pod for the controllers.'),
   })
   .describe(
-    'Controllers with pods of their own. spec.members are brokers alone then. A cluster has them from its beginning, or never.',
+    'Dedicated controller pods. With them, spec.members counts brokers only. They can only be enabled when the cluster is created.',
   );
 
 const fields = z.object({
@@ -47,13 +47,14 @@ const fields = z.object({
       `${wholeVersion(versions.kafka)}, from 3.9.0 on`,
     )
     .default(versions.kafka.default)
-    .describe('The version of Kafka, e.g. "4.4.0": the tag of the image.'),
+    .describe('Kafka version, used as the image tag, e.g. "4.4.0".'),
   featuresAfter: duration
     .default('1d')
     .describe(
-      'How long all members run a new version before its features are used, e.g. "1d". Until then you can go back to the version of before.',
+      'How long all members must run a new version before its features are enabled, e.g. "1d". Until then you ' +
+        'can downgrade to the previous version.',
     ),
-  image: repository.default('docker.io/apache/kafka').describe('The image without its tag.'),
+  image: repository.default('docker.io/apache/kafka').describe('Container image, without the tag.'),
   members: z
     .number()
     .int()
@@ -61,28 +62,30 @@ const fields = z.object({
     .max(mostBrokers)
     .default(3)
     .describe(
-      'How many brokers there are. Without spec.controllers each is a controller, too, and up to five of them vote.',
+      'Number of brokers. Without spec.controllers, each broker is also a controller, and up to five are voters.',
     ),
   controllers: controllers.optional(),
-  storage: storage.default({ size: '10Gi' }).describe('The volume of each member.'),
+  storage: storage.default({ size: '10Gi' }).describe('The PVC of each member.'),
   moveRate: quantity
     .default('50Mi')
     .describe(
-      'How much a second each member sends and receives at most for partitions that move from one member to another. "0" pauses that.',
+      'Throttle for partition reassignment, in bytes per second that each member sends and receives. "0" pauses reassignment.',
     ),
   config: z
     .record(z.string(), z.unknown())
     .superRefine(checkSettings)
     .optional()
     .describe(
-      'Settings of Kafka, as in server.properties, e.g. {log.retention.hours: 24}. Members restart for them, one after another.',
+      'server.properties settings, e.g. {log.retention.hours: 24}. A change causes a rolling restart.',
     ),
   tls,
   externalAccess,
   topics: topics.optional(),
   password: password
     .optional()
-    .describe(`That of the user "${app}", where there is spec.users. It is in the Secret <name>-app.`),
+    .describe(
+      `Password of the user "${app}", if spec.users is set. It is published in the Secret <name>-app.`,
+    ),
   users: users.optional(),
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
@@ -102,6 +105,6 @@ export type KafkaSpec = z.infer<typeof kafkaSpec>;
 export const kafkaResource = ownKind({
   kind: 'Kafka',
   plural: 'kafkas',
-  description: 'A cluster of Kafka in KRaft mode, kept running by Quorate.',
+  description: 'A Kafka cluster in KRaft mode, managed by Quorate.',
   spec: kafkaSpec,
 });

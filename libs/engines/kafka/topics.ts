@@ -12,21 +12,21 @@ const topic = z.object({
       /^(?!\.{1,2}$|__)[A-Za-z0-9._-]{1,249}$/,
       'letters, digits, ".", "_" and "-", and not "__" at its start',
     )
-    .describe('The name of the topic.'),
+    .describe('Topic name.'),
   partitions: z
     .number()
     .int()
     .min(1)
     .max(10_000)
     .default(1)
-    .describe('How many partitions it has. More can be added, and none taken away.'),
+    .describe('Number of partitions. It can be increased, but not decreased.'),
   copies: z
     .number()
     .int()
     .min(1)
     .optional()
     .describe(
-      'How many copies of each partition it is made with: three if absent, or as many as there are members.',
+      'Replication factor at topic creation. Defaults to 3, or to the number of members if that is lower.',
     ),
   config: z
     .record(z.string(), z.unknown())
@@ -38,7 +38,7 @@ const topic = z.object({
       ),
     )
     .optional()
-    .describe('Settings of the topic, e.g. {retention.ms: 86400000}.'),
+    .describe('Topic configuration, e.g. {retention.ms: 86400000}.'),
 });
 
 export type Topic = z.infer<typeof topic>;
@@ -46,7 +46,7 @@ export type Topic = z.infer<typeof topic>;
 export const topics = z
   .array(topic)
   .describe(
-    'Topics that are made, and kept as they are described here. One that you take out of the list stays, with its messages.',
+    'Topics to create and reconcile. Removing a topic from the list deletes neither the topic nor its messages.',
   );
 
 /** Refuses what can never be. */

@@ -20,13 +20,13 @@ const names = (what: string) =>
         ),
     )
     .optional()
-    .describe(`${what} "shop*" are all whose names begin with "shop".`);
+    .describe(`${what} "shop*" matches all names that start with "shop".`);
 
 const user = usersNamed().element.extend({
-  reads: names('Topics that it may read.'),
-  writes: names('Topics that it may write to, and make.'),
+  reads: names('Topics that the user can read.'),
+  writes: names('Topics that the user can write to and create.'),
   groups: names(
-    'Its consumer groups, and the ids of its transactions. If absent, those that begin with its own name.',
+    "The user's consumer groups and transactional IDs. Defaults to those that start with the user name.",
   ),
 });
 
@@ -35,7 +35,8 @@ export type KafkaUser = z.infer<typeof user>;
 export const users = z
   .array(user)
   .describe(
-    `Users beside "${app}", who may do everything. With this field, even if the list is empty, nobody comes without a password. It needs spec.tls.`,
+    `Users in addition to "${app}", which has all permissions. Setting this field, even to an empty list, ` +
+      'makes all clients authenticate with a password. Requires spec.tls.',
   );
 
 /** Settings that Quorate makes itself where there are users. */

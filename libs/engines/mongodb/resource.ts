@@ -24,48 +24,49 @@ const fields = z.object({
       `${wholeVersion(versions.mongodb)}, from 4.4.2 on`,
     )
     .default(versions.mongodb.default)
-    .describe('The version of MongoDB, e.g. "8.0.23": the tag of the image. The oldest is 4.4.2.'),
+    .describe('MongoDB version, used as the image tag, e.g. "8.0.23". The minimum is 4.4.2.'),
   featureCompatibilityVersion: z
     .string()
     .regex(/^[0-9]+\.[0-9]+$/)
     .optional()
     .describe(
-      'The version whose features the members use, e.g. "7.0". As long as it stays, you can go back to that version. If absent, it is raised as soon as all members run a newer one.',
+      'Pins the feature compatibility version (FCV), e.g. "7.0", so that you can downgrade to that version. If ' +
+        'unset, the FCV is raised as soon as all members run a newer version.',
     ),
-  image: repository.default('docker.io/library/mongo').describe('The image without its tag.'),
+  image: repository.default('docker.io/library/mongo').describe('Container image, without the tag.'),
   members: z
     .number()
     .int()
     .min(1)
     .max(mostMembers)
     .default(3)
-    .describe(
-      'How many members there are. Three can lose one of them, five can lose two. Seven of them vote.',
-    ),
-  storage: storage.default({ size: '10Gi' }).describe('The volume of each member.'),
+    .describe('Number of members. 3 tolerate one failure, 5 tolerate two. At most 7 vote.'),
+  storage: storage.default({ size: '10Gi' }).describe('The PVC of each member.'),
   config: z
     .record(z.string(), z.unknown())
     .superRefine(checkSettings)
     .optional()
-    .describe('Settings of MongoDB, as in mongod.conf, e.g. {operationProfiling: {mode: slowOp}}.'),
+    .describe('mongod.conf settings, e.g. {operationProfiling: {mode: slowOp}}.'),
   password: z
     .object({
       secret: z
         .string()
         .min(1)
         .optional()
-        .describe('The Secret that has it, as "password". If absent, one is made.'),
+        .describe('Secret with the password in the key "password". If unset, a password is generated.'),
     })
     .default({})
-    .describe('That of the user "app", who owns the database "app". It is in the Secret <name>-app.'),
+    .describe(
+      'Password of the user "app", which owns the database "app". It is published in the Secret <name>-app.',
+    ),
   users: usersNamed()
     .optional()
     .describe(
-      'Users beside "app". They come by way of the database "app", and may write to those that belong to them.',
+      'Users in addition to "app". They authenticate against the database "app" and can write to the databases they own.',
     ),
   databases: databasesOf('app')
     .optional()
-    .describe('Databases beside "app". One that you take out stays as it is: drop it yourself.'),
+    .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
   tls,
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
@@ -81,6 +82,6 @@ export type MongodbSpec = z.infer<typeof mongodbSpec>;
 export const mongodbResource = ownKind({
   kind: 'MongoDB',
   plural: 'mongodbs',
-  description: 'A replica set of MongoDB, kept running by Quorate.',
+  description: 'A MongoDB replica set managed by Quorate.',
   spec: mongodbSpec,
 });

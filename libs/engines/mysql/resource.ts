@@ -23,7 +23,7 @@ const longestUserName = 32;
 export const oracleApi = { group: 'mysql.oracle.com', version: 'v1alpha1' };
 
 /** Another object in the same namespace. */
-export const named = z.object({ name: z.string().min(1).describe('Its name.') });
+export const named = z.object({ name: z.string().min(1).describe('Name of the referenced object.') });
 
 const reference = (description: string) => named.optional().describe(description);
 
@@ -40,7 +40,7 @@ const fields = z.looseObject({
     .min(1)
     .max(mostMembers)
     .default(3)
-    .describe('How many servers there are. One takes writes. 3 survive the loss of one, 5 that of two.'),
+    .describe('Number of members, one of which is the primary. 3 tolerate one failure, 5 tolerate two.'),
   version: z
     .string(wholeVersion(versions.mysql))
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.mysql))
@@ -49,65 +49,62 @@ const fields = z.looseObject({
       'must be 8.4.0 or newer',
     )
     .default(versions.mysql.default)
-    .describe('The version of MySQL, e.g. "8.4.2": the tag of the image.'),
-  repository: repository.default('docker.io/library/mysql').describe('The image without its tag.'),
-  imagePullSecret: z.array(passedOn).optional().describe('Secrets with which the image is pulled.'),
+    .describe('MySQL version, used as the image tag, e.g. "8.4.2".'),
+  repository: repository.default('docker.io/library/mysql').describe('Container image, without the tag.'),
+  imagePullSecret: z.array(passedOn).optional().describe('Image pull Secrets.'),
   baseServerId: z
     .number()
     .int()
     .min(1)
     .max(4294967286)
     .default(1000)
-    .describe("The number of a member is added to it, and the sum is MySQL's server_id."),
+    .describe("Each member's server_id is this value plus the member's ordinal."),
   multiMaster: z
     .boolean()
     .optional()
     .describe(
-      'Whether every member takes writes. Of two that change the same row at once, one is rolled back.',
+      'Multi-primary mode: every member accepts writes. If two transactions change the same row concurrently, one is rolled back.',
     ),
   hostNetwork: z
     .boolean()
     .optional()
-    .describe(
-      'Whether members have the network of their nodes. Then each needs a node of its own, with port 3306.',
-    ),
-  nodeSelector: z
-    .record(z.string(), z.string())
-    .optional()
-    .describe('Only nodes with these labels run members.'),
+    .describe('Runs the members in the host network. Each then needs its own node, with port 3306 free.'),
+  nodeSelector: z.record(z.string(), z.string()).optional().describe('Node selector of the member pods.'),
   affinity: passedOn.optional().describe('Scheduling affinity of the member pods, as in a pod.'),
   tolerations: z.array(passedOn).optional().describe('Tolerations of the member pods, as in a pod.'),
   securityContext: passedOn.optional().describe('Security context of the member pods, as in a pod.'),
   volumeClaimTemplate: claimTemplate
     .default({ spec: { resources: { requests: { storage: '10Gi' } } } })
-    .describe('The claim of each member. Its data is there again when its pod is lost.'),
+    .describe("Template for each member's PVC. The data survives the loss of the pod."),
   backupVolumeClaimTemplate: claimTemplate
     .optional()
-    .describe('Accepted for compatibility: a backup needs no volume, so it is not used.'),
+    .describe('Ignored, and accepted for compatibility. Backups need no volume.'),
   rootPasswordSecret: reference(
-    'The Secret that has the password of the user root, as "password". If absent, one is made, and is in the Secret <name>-app.',
+    'Secret with the root password in the key "password". If unset, a password is generated and published in ' +
+      'the Secret <name>-app.',
   ),
   config: reference(
-    'The ConfigMap that has settings of MySQL, as "my.cnf". A change of it reaches members while they run, or by restarts if MySQL needs them. Another name restarts them.',
+    'ConfigMap with MySQL settings in the key "my.cnf". Changes are applied online, or by restarts where MySQL ' +
+      'requires them. Switching to another ConfigMap restarts the members.',
   ),
-  sslSecret: reference('The Secret that has the certificate of all members: ca.crt, tls.crt and tls.key.'),
+  sslSecret: reference('Secret with the TLS certificate of all members: ca.crt, tls.crt and tls.key.'),
   resources: z
     .object({
       server: passedOn.optional().describe('Requests and limits of each member, as in a container.'),
-      agent: passedOn
-        .optional()
-        .describe('Accepted for compatibility: there is no agent, so it is not used.'),
+      agent: passedOn.optional().describe('Ignored, and accepted for compatibility. There is no agent.'),
     })
     .optional()
-    .describe('What members get of their nodes.'),
+    .describe('Compute resources of the members.'),
   users: usersNamed(longestUserName)
     .optional()
-    .describe('Users beside "root". One that you take out may not come any more; what is its own stays.'),
+    .describe(
+      'Users in addition to "root". A user removed from the list can no longer log in. Its data is kept.',
+    ),
   databases: databasesOf('root')
     .optional()
-    .describe('Databases that are made. One that you take out stays as it is: drop it yourself.'),
+    .describe('Databases to create. Removing one from the list does not drop it.'),
   backup: continuousBackup.optional(),
-  storage: z.object({ keepAfterDelete }).optional().describe('Of the claims of the members.'),
+  storage: z.object({ keepAfterDelete }).optional().describe("Settings for the members' PVCs."),
   pod: podSpec().optional(),
   preset,
   replaceAfter,
@@ -137,13 +134,13 @@ export const mysqlResource = {
   plural: 'mysqlclusters',
   singular: 'mysqlcluster',
   shortNames: ['mysql'],
-  description: 'MySQL with group replication, kept running by Quorate.',
+  description: 'A MySQL Group Replication cluster managed by Quorate.',
   spec: mysqlSpec,
   status: memberStatus,
   printerColumns: memberColumns({
     name: 'Members',
     jsonPath: '.spec.members',
-    description: 'Members wanted.',
+    description: 'Desired number of members.',
   }),
   scale: { specReplicasPath: '.spec.members', statusReplicasPath: '.status.readyMembers' },
 } satisfies ResourceDefinition;

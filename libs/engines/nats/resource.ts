@@ -11,18 +11,20 @@ export const natsSpec = z.object({
     .string(wholeVersion(versions.nats))
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+$/, wholeVersion(versions.nats))
     .default(versions.nats.default)
-    .describe('The version of NATS, e.g. "2.14.5".'),
+    .describe('NATS version, e.g. "2.14.5".'),
   image: repository
     .default('docker.io/library/nats')
-    .describe('The image without its tag. The tag is <version>-alpine: the start script needs a shell.'),
+    .describe(
+      'Container image, without the tag. The tag is <version>-alpine, because the start script needs a shell.',
+    ),
   members: z
     .number()
     .int()
     .min(3)
     .max(5)
     .default(3)
-    .describe('How many servers there are. Three can lose one of them, five can lose two.'),
-  storage: storage.default({ size: '10Gi' }).describe('The volume of each member, for its streams.'),
+    .describe('Number of members. 3 tolerate one failure, 5 tolerate two.'),
+  storage: storage.default({ size: '10Gi' }).describe('The PVC of each member, which stores its streams.'),
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
   preset,
@@ -35,6 +37,6 @@ export type NatsSpec = z.infer<typeof natsSpec>;
 export const natsResource = ownKind({
   kind: 'Nats',
   plural: 'nats',
-  description: 'A cluster of NATS servers that keep streams (JetStream), kept running by Quorate.',
+  description: 'A NATS cluster with JetStream, managed by Quorate.',
   spec: natsSpec,
 });

@@ -24,8 +24,8 @@ const fields = z.object({
     .string(wholeVersion(versions.postgres))
     .regex(/^[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.postgres))
     .default(versions.postgres.default)
-    .describe('The version of PostgreSQL, e.g. "17.12": the tag of the image.'),
-  image: repository.default(officialImage).describe('The image without its tag.'),
+    .describe('PostgreSQL version, used as the image tag, e.g. "17.12".'),
+  image: repository.default(officialImage).describe('Container image, without the tag.'),
   members: z
     .number()
     .int()
@@ -33,25 +33,30 @@ const fields = z.object({
     .max(mostMembers)
     .default(3)
     .describe(
-      'How many servers there are. One takes writes, and each write is confirmed when half of the others have it, too.',
+      'Number of members, one of which is the primary. Replication is synchronous: a commit is acknowledged once ' +
+        'half of the replicas have it.',
     ),
   storage: storage
     .default({ size: '10Gi' })
-    .describe('The volume of each member. Its data is there again when its pod is lost.'),
+    .describe('The PVC of each member. The data survives the loss of the pod.'),
   config: z
     .record(z.string(), z.unknown())
     .superRefine(checkSettings)
     .optional()
-    .describe('Settings of PostgreSQL, as in postgresql.conf, e.g. {work_mem: 16MB}.'),
+    .describe('postgresql.conf settings, e.g. {work_mem: 16MB}.'),
   password: password
     .default({})
-    .describe('That of the user "app", who owns the database "app". It is in the Secret <name>-app.'),
+    .describe(
+      'Password of the user "app", which owns the database "app". It is published in the Secret <name>-app.',
+    ),
   users: usersNamed()
     .optional()
-    .describe('Users beside "app". One that you take out may not come any more; what is its own stays.'),
+    .describe(
+      'Users in addition to "app". A user removed from the list is set to NOLOGIN. The objects it owns are kept.',
+    ),
   databases: databasesOf('app')
     .optional()
-    .describe('Databases beside "app". One that you take out stays as it is: drop it yourself.'),
+    .describe('Databases in addition to "app". Removing one from the list does not drop it.'),
   tls,
   backup: continuousBackup.optional(),
   pod: podSpec().optional(),
@@ -73,6 +78,6 @@ export type PostgresSpec = z.infer<typeof postgresSpec>;
 export const postgresResource = ownKind({
   kind: 'Postgres',
   plural: 'postgreses',
-  description: 'PostgreSQL with replicas, kept running by Quorate.',
+  description: 'A PostgreSQL primary with replicas, managed by Quorate.',
   spec: postgresSpec,
 });

@@ -25,8 +25,8 @@ const fields = z.object({
     .string(wholeVersion(versions.redis))
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.redis))
     .default(versions.redis.default)
-    .describe('The version of Redis, e.g. "8.2.9": the tag of the image.'),
-  image: repository.default(officialImage).describe('The image without its tag.'),
+    .describe('Redis version, used as the image tag, e.g. "8.2.9".'),
+  image: repository.default(officialImage).describe('Container image, without the tag.'),
   shards: z
     .number()
     .int()
@@ -35,7 +35,8 @@ const fields = z.object({
     .refine((shards) => shards !== 2, notTwo)
     .default(3)
     .describe(
-      'Over how many primaries the keys are spread. With 1, there is no Redis Cluster, and any client will do. It cannot become more later, nor more become 1.',
+      'Number of shards, each with one primary. With 1, Redis Cluster is disabled and any client works. It ' +
+        'cannot be changed from 1 to more, or from more to 1.',
     ),
   replicas: z
     .number()
@@ -44,20 +45,21 @@ const fields = z.object({
     .max(5)
     .default(1)
     .describe(
-      'How many copies each shard has beside its primary. Without any, a lost node takes its keys out of reach.',
+      'Number of replicas per shard, in addition to the primary. With 0, losing a node makes its keys unavailable.',
     ),
   storage: storage
     .default({ size: '10Gi' })
-    .describe('The volume of each member. Its data is there again when its pod is lost.'),
+    .describe('The PVC of each member. The data survives the loss of the pod.'),
   config: z
     .record(z.string(), z.unknown())
     .superRefine(checkSettings)
     .optional()
-    .describe('Settings of Redis, as in redis.conf, e.g. {maxmemory: 2gb}.'),
+    .describe('redis.conf settings, e.g. {maxmemory: 2gb}.'),
   password: password
     .optional()
     .describe(
-      'Clients need a password. It is in the Secret <name>-app. Once there is one, the cluster keeps having one.',
+      'Requires clients to authenticate with a password, which is published in the Secret <name>-app. Once ' +
+        'enabled, it cannot be disabled.',
     ),
   tls,
   backup: clusterBackup.optional(),
@@ -86,7 +88,7 @@ export type RedisSpec = z.infer<typeof redisSpec>;
 export const redisResource = ownKind({
   kind: 'Redis',
   plural: 'redises',
-  description: 'A Redis Cluster, or one Redis with replicas, kept running by Quorate.',
+  description: 'A Redis Cluster, or a single Redis primary with replicas, managed by Quorate.',
   spec: redisSpec,
   counted: 'shards',
 });

@@ -14,23 +14,21 @@ export const zookeeperSpec = z.object({
     .string(wholeVersion(versions.zookeeper))
     .regex(/^[0-9]+\.[0-9]+\.[0-9]+([-+.][0-9A-Za-z.+-]+)?$/, wholeVersion(versions.zookeeper))
     .default(versions.zookeeper.default)
-    .describe('The version of ZooKeeper, e.g. "3.9.6": the tag of the image.'),
-  image: repository.default('docker.io/library/zookeeper').describe('The image without its tag.'),
+    .describe('ZooKeeper version, used as the image tag, e.g. "3.9.6".'),
+  image: repository.default('docker.io/library/zookeeper').describe('Container image, without the tag.'),
   members: z
     .number()
     .int()
     .min(1)
     .max(mostMembers)
     .default(3)
-    .describe('How many servers there are. Three can lose one of them, five can lose two.'),
-  storage: storage.default({ size: '10Gi' }).describe('The volume of each member.'),
+    .describe('Number of members. 3 tolerate one failure, 5 tolerate two.'),
+  storage: storage.default({ size: '10Gi' }).describe('The PVC of each member.'),
   config: z
     .record(z.string(), z.unknown())
     .superRefine(checkSettings)
     .optional()
-    .describe(
-      'Settings of ZooKeeper, as in zoo.cfg, e.g. {maxClientCnxns: 100}. Members restart for them, one after another.',
-    ),
+    .describe('zoo.cfg settings, e.g. {maxClientCnxns: 100}. A change causes a rolling restart.'),
   tls,
   backup: clusterBackup.optional(),
   pod: podSpec().optional(),
@@ -44,6 +42,6 @@ export type ZookeeperSpec = z.infer<typeof zookeeperSpec>;
 export const zookeeperResource = ownKind({
   kind: 'ZooKeeper',
   plural: 'zookeepers',
-  description: 'A cluster of ZooKeeper servers, kept running by Quorate.',
+  description: 'A ZooKeeper ensemble managed by Quorate.',
   spec: zookeeperSpec,
 });

@@ -23,12 +23,12 @@ const accessName = (longest: number) =>
 export const usersNamed = (longestName = 63) =>
   z.array(
     z.object({
-      name: accessName(longestName).describe('The name that it comes with.'),
+      name: accessName(longestName).describe('User name.'),
       secret: z
         .string()
         .min(1)
         .describe(
-          'The Secret that has its password, as "password". When it changes there, it is changed here.',
+          'Secret with the user\'s password in the key "password". Changing the Secret changes the password in the database.',
         ),
     }),
   );
@@ -37,8 +37,8 @@ export const usersNamed = (longestName = 63) =>
 export const databasesOf = (user: string) =>
   z.array(
     z.object({
-      name: accessName(63).describe('The name of the database.'),
-      owner: accessName(63).default(user).describe('The user who may do everything in it.'),
+      name: accessName(63).describe('Database name.'),
+      owner: accessName(63).default(user).describe('User with all privileges on the database.'),
     }),
   );
 

@@ -6,28 +6,29 @@ import { backupPlace, keep } from './spec.ts';
 export const backupSpec = z.object({
   cluster: z
     .object({
-      kind: z.string().min(1).describe('Its kind, as its resource says it.'),
-      name: z.string().min(1).describe('Its name, in the same namespace.'),
+      kind: z.string().min(1).describe('Resource kind of the cluster.'),
+      name: z.string().min(1).describe('Name of the cluster, in the same namespace.'),
     })
-    .describe('The cluster whose data is kept.'),
+    .describe('The cluster to back up.'),
   member: z
     .string()
     .min(1)
     .optional()
     .describe(
-      'The name of a member. What it has is kept, also where it does not reach the others any more. This is the last resort where a majority is lost for good.',
+      'Backs up this member, even if it can no longer reach the others. This is the last resort after a permanent loss of quorum.',
     ),
   ...backupPlace.partial().shape,
   keep: keep
     .optional()
     .describe(
-      'How many backups of the cluster stay where this one is kept (7), or for how long (30d). Older ones are deleted once this one is safe. Only backups that have this field themselves are ever deleted.',
+      "Retention of the cluster's backups at this destination: a count (7) or an age (30d). Older backups are " +
+        'deleted once this one is complete. Only backups that set this field are ever deleted.',
     ),
   extra: z
     .boolean()
     .optional()
     .describe(
-      'It takes no place of those that "keep" counts, and goes as soon as so many newer ones are there.',
+      'Excludes this backup from the count in "keep". It is deleted once that many newer backups exist.',
     ),
 });
 
@@ -44,38 +45,38 @@ export const backupResource = {
   plural: 'backups',
   singular: 'backup',
   shortNames: [],
-  description: 'A backup of a cluster. It is made once, when the resource is created.',
+  description: 'A backup of a cluster. It runs once, when the resource is created.',
   spec: backupSpec,
   status: observedStatus(
     'Complete (it was kept, and read back) or Failed (it will not be tried again).',
   ).extend({
-    state: z.enum(states).optional().describe('How far it is.'),
-    size: z.string().optional().describe('How large it is: so far, or in all.'),
-    sizeBytes: z.number().int().optional().describe('The same in bytes.'),
-    location: z.string().optional().describe('Its folder where it is kept.'),
-    clusterVersion: z.string().optional().describe('The version of the database that it was made with.'),
-    completedAt: z.string().optional().describe('When it was complete.'),
+    state: z.enum(states).optional().describe('State of the backup.'),
+    size: z.string().optional().describe('Size written so far, or the total once complete.'),
+    sizeBytes: z.number().int().optional().describe('Size in bytes.'),
+    location: z.string().optional().describe('Directory of the backup at the destination.'),
+    clusterVersion: z.string().optional().describe('Database version at the time of the backup.'),
+    completedAt: z.string().optional().describe('Completion time.'),
   }),
   printerColumns: [
     {
       name: 'Kind',
       type: 'string',
       jsonPath: '.spec.cluster.kind',
-      description: 'The kind of the cluster.',
+      description: 'Resource kind of the cluster.',
     },
     {
       name: 'Cluster',
       type: 'string',
       jsonPath: '.spec.cluster.name',
-      description: 'The cluster whose data is kept.',
+      description: 'The cluster to back up.',
     },
-    { name: 'State', type: 'string', jsonPath: '.status.state', description: 'How far it is.' },
-    { name: 'Size', type: 'string', jsonPath: '.status.size', description: 'How large it is.' },
+    { name: 'State', type: 'string', jsonPath: '.status.state', description: 'State of the backup.' },
+    { name: 'Size', type: 'string', jsonPath: '.status.size', description: 'Size of the backup.' },
     {
       name: 'Age',
       type: 'date',
       jsonPath: '.metadata.creationTimestamp',
-      description: 'Since when it exists.',
+      description: 'Time since creation.',
     },
   ],
 } satisfies ResourceDefinition;

@@ -8,54 +8,63 @@ export const restoreSpec = z.object({
     .string()
     .min(1)
     .optional()
-    .describe('The name of a Backup in the same namespace. Where that is gone, say "from" instead.'),
+    .describe('Name of a Backup in the same namespace. If that resource no longer exists, use "from".'),
   from: backupPlace
     .extend({
-      kind: z.string().min(1).describe('The "kind" in the resource of the cluster that it is of.'),
+      kind: z.string().min(1).describe('Resource kind of the source cluster.'),
       location: z
         .string()
         .min(1)
-        .describe('The folder of the backup there, as status.location of the Backup said.'),
-    })
-    .optional()
-    .describe('Where a backup is whose resource is gone, e.g. with the Kubernetes cluster that it was in.'),
-  of: z
-    .object({
-      kind: z.string().min(1).describe('The "kind" in its resource.'),
-      name: z.string().min(1).describe('Its name, in the same namespace. It may be gone by now.'),
+        .describe("Directory of the backup at the destination, as in the Backup's status.location."),
     })
     .optional()
     .describe(
-      'The cluster whose last backup it is, or the last before "at": instead of "backup" and "from".',
+      'Location of a backup whose Backup resource no longer exists, e.g. after the loss of the Kubernetes cluster.',
+    ),
+  of: z
+    .object({
+      kind: z.string().min(1).describe('Resource kind of the cluster.'),
+      name: z
+        .string()
+        .min(1)
+        .describe('Name of the source cluster, in the same namespace. It does not have to exist any more.'),
+    })
+    .optional()
+    .describe(
+      'Restores this cluster\'s latest backup, or its latest before "at". Use it instead of "backup" and "from".',
     ),
   at: z.iso
     .datetime({ offset: true })
     .optional()
     .describe(
-      'The moment to go back to, e.g. "2026-12-24T10:00:00Z". The cluster has to have spec.backup.continuous. If absent, the backup is restored as it is.',
+      'Target time for point-in-time recovery (PITR), e.g. "2026-12-24T10:00:00Z". Requires ' +
+        'spec.backup.continuous on the source cluster. If unset, only the backup is restored.',
     ),
   cluster: z
     .object({
-      name: z.string().min(1).describe('Its name.'),
+      name: z.string().min(1).describe('Name of the target cluster.'),
       replace: z
         .boolean()
         .default(false)
         .describe(
-          'Whether there may be a cluster of that name. Then the backup replaces what that has, once it was read and found whole. The volumes of before stay for a day, or as long as storage.keepAfterDelete of the cluster says if that is longer.',
+          'Allows restoring over an existing cluster of that name. Its data is replaced after the backup has been ' +
+            "read and verified. The old PVCs are kept for one day, or for the cluster's storage.keepAfterDelete if " +
+            'that is longer.',
         ),
       spec: z
         .looseObject({})
         .optional()
         .describe(
-          'The spec of a new one: other fields than those of the cluster that the backup is of, or all, if that one is gone.',
+          "Spec of the new cluster: overrides for the source cluster's spec, or the whole spec if the source no longer exists.",
         ),
     })
-    .describe('The cluster that begins with the backup.'),
+    .describe('The cluster to restore into.'),
   drill: z
     .boolean()
     .default(false)
     .describe(
-      'Whether this only proves that the backup can be restored. The cluster has one member, and goes as soon as all that it has was read. So does this resource.',
+      'Runs a restore test only. The backup is restored into a one-member cluster. After all its data has been ' +
+        'read, the cluster and this Restore are deleted.',
     ),
 });
 
@@ -72,27 +81,27 @@ export const restoreResource = {
   plural: 'restores',
   singular: 'restore',
   shortNames: [],
-  description: 'Makes a cluster with the data of a backup.',
+  description: 'Restores a backup into a cluster.',
   spec: restoreSpec,
   status: observedStatus(
     'Complete (the cluster serves the data of the backup). It is False for good where the state is Failed.',
   ).extend({
-    state: z.enum(states).optional().describe('How far it is.'),
+    state: z.enum(states).optional().describe('State of the restore.'),
   }),
   printerColumns: [
-    { name: 'Backup', type: 'string', jsonPath: '.spec.backup', description: 'The backup.' },
+    { name: 'Backup', type: 'string', jsonPath: '.spec.backup', description: 'Source backup.' },
     {
       name: 'Cluster',
       type: 'string',
       jsonPath: '.spec.cluster.name',
-      description: 'The cluster that begins with it.',
+      description: 'The cluster to restore into.',
     },
-    { name: 'State', type: 'string', jsonPath: '.status.state', description: 'How far it is.' },
+    { name: 'State', type: 'string', jsonPath: '.status.state', description: 'State of the restore.' },
     {
       name: 'Age',
       type: 'date',
       jsonPath: '.metadata.creationTimestamp',
-      description: 'Since when it exists.',
+      description: 'Time since creation.',
     },
   ],
 } satisfies ResourceDefinition;

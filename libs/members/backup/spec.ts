@@ -8,18 +8,16 @@ import { keepSchema } from './job.ts';
 export const keep = keepSchema;
 
 export const backupPlace = z.object({
-  to: storePlace.describe('Where backups are kept.'),
+  to: storePlace.describe('Backup destination.'),
   encryption: z
     .object({
       secret: z
         .string()
         .min(1)
-        .describe('The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.'),
+        .describe('Secret whose entry "key" holds the encryption key, as written by `age-keygen`.'),
     })
     .optional()
-    .describe(
-      'A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses them.',
-    ),
+    .describe('Encrypts backups before they leave the cluster. Without the key, they cannot be restored.'),
 });
 
 export type BackupPlace = z.infer<typeof backupPlace>;
@@ -43,7 +41,7 @@ export const clusterBackup = backupPlace
     schedule: schedule
       .optional()
       .describe(
-        'When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it, only when somebody creates a Backup.',
+        'Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only when you create a Backup.',
       ),
     timeZone: z
       .string()
@@ -53,16 +51,18 @@ export const clusterBackup = backupPlace
     keep: keep
       .default(7)
       .describe(
-        'How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted once a newer one is safe.',
+        'Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted only ' +
+          'once a newer one is complete.',
       ),
     drill: z
       .enum(['daily', 'weekly', 'monthly'])
       .optional()
       .describe(
-        'How often the latest backup is restored into a cluster of one member, read, and thrown away: only so is it known to be good.',
+        'Interval between restore tests. Each restores the latest backup into a one-member cluster, reads the data ' +
+          'and deletes that cluster.',
       ),
   })
-  .describe('Backups of this cluster.');
+  .describe('Backup settings.');
 
 /** The same where a database keeps a log by which a backup can be brought to any later moment. */
 export const continuousBackup = clusterBackup
@@ -71,13 +71,13 @@ export const continuousBackup = clusterBackup
       .boolean()
       .default(false)
       .describe(
-        'Whether all that is written is kept as well, within seconds: then a Restore can go back to any moment, and not only to a backup.',
+        'Archives every write within seconds. This enables point-in-time recovery (PITR) with a Restore\'s "at".',
       ),
   })
   .refine(({ continuous, schedule }) => !continuous || schedule !== undefined, {
     path: ['continuous'],
     error: 'needs a schedule: what is written is kept until the oldest backup goes',
   })
-  .describe('Backups of this cluster.');
+  .describe('Backup settings.');
 
 export type ClusterBackup = z.infer<typeof clusterBackup> & { continuous?: boolean };

@@ -22,15 +22,15 @@ export const majorityServes = (world: World, lost: string[], voters: string[]): 
 
 const loss = z
   .enum(['Degraded', 'Failover', 'Stopped'])
-  .describe('If it is lost: the cluster serves on with fewer members, fails over, or stops.');
+  .describe('Effect of losing it: the cluster stays available with fewer members, fails over, or stops.');
 
 const drain = z
   .enum(['Degraded', 'Switchover', 'Waits', 'Stopped'])
   .describe(
-    'If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the cluster stops.',
+    'Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the PDB, or the cluster stops.',
   );
 
-const name = z.string().describe('Its name.');
+const name = z.string().describe('Member name.');
 
 export const placementSchema = z
   .object({
@@ -38,15 +38,15 @@ export const placementSchema = z
       .array(
         z.object({
           name,
-          node: z.string().describe('Its node.'),
-          zone: z.string().optional().describe('The zone of its node.'),
+          node: z.string().describe('Node that runs the member.'),
+          zone: z.string().optional().describe('Zone of that node.'),
         }),
       )
-      .describe('The members that have a node.'),
-    nodes: z.array(z.object({ name, loss, drain })).describe('The nodes that have members.'),
-    zones: z.array(z.object({ name, loss })).describe('The zones that have members.'),
+      .describe('Members that are scheduled to a node.'),
+    nodes: z.array(z.object({ name, loss, drain })).describe('Nodes that run members.'),
+    zones: z.array(z.object({ name, loss })).describe('Zones that run members.'),
   })
-  .describe('Where the members run, and what the loss of each node and zone would do.');
+  .describe('Member placement, and the effect of losing each node and zone.');
 
 export type Placement = z.infer<typeof placementSchema>;
 

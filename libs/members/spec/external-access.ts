@@ -11,24 +11,26 @@ export const externalAccess = z
   .object({
     type: z
       .enum(['LoadBalancer', 'NodePort'])
-      .describe('Of the services: each member has a load balancer, or a port of all nodes.'),
+      .describe('Service type: a load balancer or a node port for each member.'),
     host: z
       .string()
       .max(200)
       .regex(hostName, 'a host name, e.g. "db.example.com"')
       .describe(
-        'What clients outside call it. With NodePort, a name or address of the nodes. With LoadBalancer, each member has a name below this one, e.g. shop-1.db.example.com.',
+        'Host name for external clients. With NodePort, a name or address of the nodes. With LoadBalancer, each ' +
+          'member gets a subdomain of it, e.g. shop-1.db.example.com.',
       ),
     annotations: z
       .record(z.string(), z.string())
       .optional()
       .describe(
-        'Annotations of these services, e.g. the one by which your cloud makes a load balancer internal.',
+        'Annotations for these Services, e.g. to request an internal load balancer from your cloud provider.',
       ),
   })
   .optional()
   .describe(
-    'Clients outside the Kubernetes cluster reach each member, by a service of its own. They need a password, so there must be spec.users.',
+    'Exposes each member outside the Kubernetes cluster through its own Service. Requires spec.users, because ' +
+      'external clients must authenticate.',
   );
 
 export type ExternalAccess = NonNullable<z.infer<typeof externalAccess>>;

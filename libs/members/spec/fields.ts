@@ -7,14 +7,14 @@ import { duration } from './duration.ts';
 export const paused = z
   .boolean()
   .default(false)
-  .describe('While true, Quorate leaves everything of this cluster as it is.');
+  .describe('Pauses reconciliation. While true, Quorate changes nothing in this cluster.');
 
 export const preset = z
   .string()
   .regex(/^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$/, 'the name of a Preset')
   .optional()
   .describe(
-    'A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.',
+    'Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed values.',
   );
 
 /** A quantity of the Kubernetes API, e.g. "10Gi". */
@@ -28,7 +28,8 @@ export const repository = z
 export const keepAfterDelete = duration
   .optional()
   .describe(
-    'How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once. Applied again within that time, it has its data. A day if absent.',
+    'How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0 deletes them ' +
+      'immediately. A cluster recreated within that time gets its data back.',
   );
 
 export const replaceAfter = z
@@ -36,16 +37,17 @@ export const replaceAfter = z
   .regex(/^(never|[1-9][0-9]{0,5}[smhdw])$/, 'a length of time, e.g. "1h", or "never"')
   .optional()
   .describe(
-    'How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes if absent. With "never", not even a member whose node is deleted is replaced without a request.',
+    'How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes. With ' +
+      '"never", members are replaced only on request, even if their node is deleted.',
   );
 
 export const storage = z.object({
-  size: quantity.default('10Gi').describe('How much each member has.'),
+  size: quantity.default('10Gi').describe('PVC size of each member.'),
   class: z
     .string()
     .min(1)
     .optional()
-    .describe('The storage class; that of the Kubernetes cluster if absent.'),
+    .describe('StorageClass name. If unset, the default StorageClass is used.'),
   keepAfterDelete,
 });
 
@@ -88,5 +90,5 @@ export const password = z.object({
     .string()
     .min(1)
     .optional()
-    .describe('The Secret that has it, as "password". If absent, one is made.'),
+    .describe('Secret with the password in the key "password". If unset, a password is generated.'),
 });

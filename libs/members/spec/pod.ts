@@ -12,7 +12,7 @@ const ownLabels = ['app.kubernetes.io/managed-by', 'quorate.io/'];
 /** Variables of a container, as in a pod. Their values are secret: a name that ends in `Env`, or is `env`, says so. */
 export const variables = (description: string) =>
   z
-    .array(z.looseObject({ name: z.string().min(1).describe('The name of the variable.') }))
+    .array(z.looseObject({ name: z.string().min(1).describe('Name of the environment variable.') }))
     .optional()
     .describe(description);
 
@@ -34,33 +34,31 @@ export function podSpec(otherLabels: string[] = []) {
           },
         })
         .optional()
-        .describe(`Labels added to each member pod. Reserved are ${named}.`),
+        .describe(`Labels added to each member pod. Reserved: ${named}.`),
       annotations: strings.optional().describe('Annotations added to each member pod.'),
-      nodeSelector: strings.optional().describe('Only nodes with these labels run members.'),
+      nodeSelector: strings.optional().describe('Node selector of the member pods.'),
       affinity: passedOn.optional().describe('Scheduling affinity of the member pods, as in a pod.'),
       antiAffinity: z
         .boolean()
         .optional()
         .describe(
-          'Never two members of this cluster on one node. It adds a required pod anti-affinity by host name. Without it, members only prefer different nodes and zones.',
+          'Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise, different ' +
+            'nodes and zones are only preferred.',
         ),
       tolerations: z.array(passedOn).optional().describe('Tolerations of the member pods, as in a pod.'),
       topologySpreadConstraints: z
         .array(passedOn)
         .optional()
         .describe(
-          'How the member pods are spread, as in a pod. It replaces the default spreading over nodes and zones.',
+          'Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.',
         ),
       priorityClassName: z.string().optional().describe('The priority class of the member pods.'),
       resources: passedOn.optional().describe('Requests and limits of each member, as in a container.'),
-      env: variables('Environment of the members, as in a container.'),
+      env: variables('Environment variables of the members, as in a container.'),
       securityContext: passedOn.optional().describe('Security context of the member pods, as in a pod.'),
-      imagePullSecrets: z
-        .array(passedOn)
-        .optional()
-        .describe('Secrets with which the image is pulled, as in a pod.'),
+      imagePullSecrets: z.array(passedOn).optional().describe('Image pull Secrets, as in a pod.'),
     })
-    .describe('How the pods of the members are made.');
+    .describe('Settings of the member pods.');
 }
 
 export type PodSpec = z.infer<ReturnType<typeof podSpec>>;

@@ -31,7 +31,7 @@ export function ownKind<Spec extends z.ZodType>(own: OwnKind<Spec>): ResourceDef
     printerColumns: memberColumns({
       name: noun,
       jsonPath: `.spec.${counted}`,
-      description: `${noun} wanted.`,
+      description: `${noun} desired.`,
     }),
     ...(counted === 'members' && {
       scale: { specReplicasPath: '.spec.members', statusReplicasPath: '.status.readyMembers' },

@@ -11,29 +11,35 @@ import { specApplied } from './spec-applied.ts';
 /** The status of all our own kinds, and how it is made. No text in it is empty: API servers before 1.21 take that for null. */
 
 const conditionTypes =
-  'Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied: False names the fields that running members were not made with. Degraded: something hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would stop it. VersionSupported: False if the version is end of life. Returned: it began with the data of a deleted cluster of its name. Blocked: Quorate cannot or will not go on.';
+  'Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in progress. ' +
+  'SpecApplied: False lists the fields not yet applied to running members. Degraded: the cluster has a ' +
+  'problem. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or zone whose loss would stop the ' +
+  'cluster. VersionSupported: False if the version is end of life. Returned: the cluster started from the ' +
+  'data of a deleted cluster of the same name. Blocked: Quorate cannot or will not proceed.';
 
 export const memberStatus = observedStatus(conditionTypes).extend({
   phase: z
     .enum(['Creating', 'Running', 'Failed'])
     .optional()
-    .describe('Creating until it serves for the first time; Failed while it has ceased to; else Running.'),
+    .describe(
+      'Creating until the cluster is first available, Failed while it is unavailable after that, otherwise Running.',
+    ),
   members: z
     .object({
-      ready: z.array(z.string()).optional().describe('Members that serve.'),
-      unready: z.array(z.string()).optional().describe('Members that do not, or not yet.'),
+      ready: z.array(z.string()).optional().describe('Members that are ready.'),
+      unready: z.array(z.string()).optional().describe('Members that are not ready.'),
     })
     .optional()
-    .describe('The members by name.'),
+    .describe('Member names, by readiness.'),
   placement: placementSchema.optional(),
-  readyMembers: z.number().int().optional().describe('How many members are ready.'),
-  currentVersion: z.string().optional().describe('The version that all members have at least.'),
-  targetVersion: z.string().optional().describe('The version being upgraded to; absent when none is.'),
-  serviceName: z.string().optional().describe('The service for clients.'),
+  readyMembers: z.number().int().optional().describe('Number of ready members.'),
+  currentVersion: z.string().optional().describe('Lowest version that any member runs.'),
+  targetVersion: z.string().optional().describe('Target version of the upgrade in progress, if any.'),
+  serviceName: z.string().optional().describe('Name of the client Service.'),
   binding: z
-    .object({ name: z.string().describe('Its name.') })
+    .object({ name: z.string().describe('Name of the Secret.') })
     .optional()
-    .describe('The Secret that tells applications how to connect.'),
+    .describe('Secret with the connection details for applications.'),
 });
 
 /** What `kubectl get` shows of a kind; `wantedPath` is where the spec says how many members there are to be. */
@@ -43,13 +49,13 @@ export const memberColumns = (wanted: Omit<PrinterColumn, 'type'>): PrinterColum
     name: 'Ready',
     type: 'integer',
     jsonPath: '.status.readyMembers',
-    description: 'Members that serve.',
+    description: 'Members that are ready.',
   },
   {
     name: 'Version',
     type: 'string',
     jsonPath: '.status.currentVersion',
-    description: 'The version that runs.',
+    description: 'Running version.',
   },
   {
     name: 'Phase',
@@ -61,7 +67,7 @@ export const memberColumns = (wanted: Omit<PrinterColumn, 'type'>): PrinterColum
     name: 'Age',
     type: 'date',
     jsonPath: '.metadata.creationTimestamp',
-    description: 'Since when it exists.',
+    description: 'Time since creation.',
   },
 ];
 

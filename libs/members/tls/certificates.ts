@@ -22,17 +22,18 @@ export const tls = z
   .object({
     issuerRef: issuerRef
       .optional()
-      .describe(
-        'The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of its own for this cluster.',
-      ),
+      .describe('cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.'),
     clientGracePeriod: duration
       .optional()
       .describe(
-        'When TLS is enabled on a running cluster: how long clients may still connect without it after the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.',
+        'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after the Secret ' +
+          '<name>-app is updated, e.g. "10m". Defaults to two minutes.',
       ),
   })
   .optional()
-  .describe('Members speak TLS, to each other and to clients. Their certificates are made and renewed.');
+  .describe(
+    'Enables TLS between members and for clients. Certificates are issued and renewed automatically.',
+  );
 
 /** Where a certificate is: a Secret, and the names of its entries. */
 export const certificateFiles = z.object({

@@ -15,9 +15,9 @@ import type { World } from '../world.ts';
  */
 
 export const issuerRef = z.object({
-  name: z.string().min(1).describe('Its name.'),
+  name: z.string().min(1).describe('Name of the issuer.'),
   kind: z.string().default('Issuer').describe('Issuer, ClusterIssuer, or a kind of another group.'),
-  group: z.string().default('cert-manager.io').describe('The API group of that kind.'),
+  group: z.string().default('cert-manager.io').describe('API group of the issuer.'),
 });
 
 export type IssuerRef = z.infer<typeof issuerRef>;

@@ -20,20 +20,20 @@ const backupSpec = stores
     etcdEndpoints: z
       .array(z.string().min(1))
       .min(1)
-      .describe('The addresses of members of one cluster, e.g. "http://example-client:2379".'),
+      .describe('Client URLs of members of one cluster, e.g. "http://example-client:2379".'),
     storageType,
     clientTLSSecret: z
       .string()
       .optional()
-      .describe('With what to come to members: etcd-client.crt, etcd-client.key and etcd-client-ca.crt.'),
+      .describe('Secret with the client TLS files etcd-client.crt, etcd-client.key and etcd-client-ca.crt.'),
     backupPolicy: z
       .object({
-        timeoutInSecond: seconds('How long an attempt may take; 0: as long as it needs.'),
-        backupIntervalInSecond: seconds('A backup is made each time that this has passed; 0: once, and now.'),
-        maxBackups: seconds('So many of those made again and again stay; 0: all.'),
+        timeoutInSecond: seconds('Timeout of one attempt, in seconds. 0 means no timeout.'),
+        backupIntervalInSecond: seconds('Interval between backups, in seconds. 0 takes a single backup now.'),
+        maxBackups: seconds('Number of periodic backups to retain. 0 retains all.'),
       })
       .optional()
-      .describe('When backups are made, and how many stay.'),
+      .describe('Backup interval and retention.'),
   })
   .superRefine((spec, context) => checkPlace(spec.storageType, spec, context));
 
@@ -41,11 +41,11 @@ export type EtcdBackupSpec = z.infer<typeof backupSpec>;
 
 /** What that operator says in the status. */
 const saidFields = z.object({
-  succeeded: z.boolean().optional().describe('Whether the last backup was made.'),
-  Reason: z.string().optional().describe('Why it was not.'),
-  etcdVersion: z.string().optional().describe('The version of etcd that the last one was made with.'),
-  etcdRevision: z.number().int().optional().describe('The revision that it has at least.'),
-  lastSuccessDate: z.string().optional().describe('When it was complete.'),
+  succeeded: z.boolean().optional().describe('Whether the last backup succeeded.'),
+  Reason: z.string().optional().describe('Why the last backup failed.'),
+  etcdVersion: z.string().optional().describe('etcd version at the last backup.'),
+  etcdRevision: z.number().int().optional().describe('The last backup contains at least this revision.'),
+  lastSuccessDate: z.string().optional().describe('Completion time of the last successful backup.'),
 });
 
 type Said = z.infer<typeof saidFields>;
@@ -56,21 +56,21 @@ export const etcdBackupResource = {
   plural: 'etcdbackups',
   singular: 'etcdbackup',
   shortNames: [],
-  description: 'Backups of a cluster of etcd, wherever that runs: one, or one after another.',
+  description: 'One-off or periodic backups of an etcd cluster, wherever it runs.',
   spec: backupSpec,
-  status: observedStatus('Complete (it was kept, and read back) or Failed.').extend(saidFields.shape),
+  status: observedStatus('Complete (stored and read back) or Failed.').extend(saidFields.shape),
   printerColumns: [
     {
       name: 'Succeeded',
       type: 'boolean',
       jsonPath: '.status.succeeded',
-      description: 'Whether the last backup was made.',
+      description: 'Whether the last backup succeeded.',
     },
     {
       name: 'Last',
       type: 'date',
       jsonPath: '.status.lastSuccessDate',
-      description: 'When the last one was complete.',
+      description: 'Completion time of the last successful backup.',
     },
   ],
 } satisfies ResourceDefinition;

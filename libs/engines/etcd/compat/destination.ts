@@ -6,10 +6,9 @@ import { type BackupPlace, backupPlace } from '../../../members/backup/spec.ts';
 const path = z
   .string()
   .regex(/^[^/]+\/.+$/, 'write the bucket or container, then "/" and the name of the snapshot')
-  .describe('The bucket or container, "/", and the name of the snapshot there, e.g. "backups/etcd".');
+  .describe('Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".');
 const endpoint = (description: string) => z.string().optional().describe(description);
-const secret = (description: string) =>
-  z.string().optional().describe(`The name of a Secret: ${description}`);
+const secret = (description: string) => z.string().optional().describe(`Name of a Secret: ${description}`);
 
 /** The fields of a spec that say it: one of them counts, as the type says. */
 export const stores = z.object({
@@ -17,20 +16,20 @@ export const stores = z.object({
     .object({
       path,
       awsSecret: secret(
-        'credentials and config, as the files of the AWS tools are. Without it, the surroundings let us in.',
+        'credentials and config, in the format of the AWS CLI files. If unset, ambient credentials are used.',
       ),
-      endpoint: endpoint("The address of a store that speaks as Amazon's does."),
+      endpoint: endpoint('Endpoint URL of S3-compatible object storage.'),
       forcePathStyle: z
         .boolean()
         .optional()
-        .describe('Whether the bucket is named in the path and not in the host name.'),
+        .describe('Use path-style addressing: the bucket is in the URL path, not in the host name.'),
     })
     .optional()
-    .describe('Amazon S3, or a store that speaks as it does.'),
+    .describe('Amazon S3 or S3-compatible object storage.'),
   abs: z
     .object({
       path,
-      absSecret: secret('storage-account, storage-key and, if it is not the public one, cloud.'),
+      absSecret: secret('storage-account, storage-key and, outside the public Azure cloud, cloud.'),
       endpoint: endpoint("The store's address, where it is not Azure's own."),
     })
     .optional()
@@ -38,7 +37,7 @@ export const stores = z.object({
   gcs: z
     .object({
       path,
-      gcpSecret: secret('access-token or credentials.json. Without it, the surroundings let us in.'),
+      gcpSecret: secret('access-token or credentials.json. If unset, ambient credentials are used.'),
       endpoint: endpoint("The store's address, where it is not Google's own."),
     })
     .optional()
@@ -47,7 +46,7 @@ export const stores = z.object({
     .object({
       path,
       ossSecret: secret('accessKeyID and accessKeySecret.'),
-      endpoint: endpoint('The address of its region; that of Hangzhou, if absent.'),
+      endpoint: endpoint('Endpoint URL of the region. Defaults to Hangzhou.'),
     })
     .optional()
     .describe('Alibaba Cloud Object Storage Service.'),
@@ -56,7 +55,7 @@ export const stores = z.object({
 type Stores = z.infer<typeof stores>;
 
 const types = ['S3', 'ABS', 'GCS', 'OSS'] as const;
-export const storageType = z.enum(types).describe('Which of s3, abs, gcs and oss says where it is.');
+export const storageType = z.enum(types).describe('Selects which of s3, abs, gcs and oss applies.');
 
 type Type = (typeof types)[number];
 

@@ -15,7 +15,7 @@ import { checkPlace, placeOf, storageType, stores } from './destination.ts';
 const restoreSpec = stores
   .extend({
     etcdCluster: z
-      .object({ name: z.string().min(1).describe('Its name, in the same namespace.') })
+      .object({ name: z.string().min(1).describe('Name of the EtcdCluster, in the same namespace.') })
       .describe('The EtcdCluster whose data is replaced.'),
     backupStorageType: storageType,
   })
@@ -32,15 +32,15 @@ export const etcdRestoreResource = {
   description: 'Replaces the data of an EtcdCluster with a snapshot.',
   spec: restoreSpec,
   status: observedStatus('Complete (the cluster serves the data of the snapshot).').extend({
-    succeeded: z.boolean().optional().describe('Whether the cluster serves the data of the snapshot.'),
-    reason: z.string().optional().describe('Why it does not.'),
+    succeeded: z.boolean().optional().describe('Whether the cluster is serving the restored data.'),
+    reason: z.string().optional().describe('Why the restore has not succeeded.'),
   }),
   printerColumns: [
     {
       name: 'Succeeded',
       type: 'boolean',
       jsonPath: '.status.succeeded',
-      description: 'Whether the cluster serves the data of the snapshot.',
+      description: 'Whether the cluster is serving the restored data.',
     },
   ],
 } satisfies ResourceDefinition;

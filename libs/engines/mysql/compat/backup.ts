@@ -17,20 +17,20 @@ import { conditionsOf, leftAlone, scheduledMember, times } from './progress.ts';
 const urlOf = (endpoint: string): string => (endpoint.includes('://') ? endpoint : `https://${endpoint}`);
 
 const s3 = z.object({
-  region: z.string().optional().describe('The region of the bucket; us-east-1 if absent.'),
+  region: z.string().optional().describe('Bucket region. Defaults to us-east-1.'),
   endpoint: z
     .string()
     .refine((text) => text === '' || URL.canParse(urlOf(text)), 'write a host name or a URL')
     .optional()
-    .describe("The host name or the URL of the store, where it is not Amazon's."),
-  bucket: z.string().min(3).describe('The name of the bucket.'),
+    .describe('Host name or URL of the object storage, if it is not Amazon S3.'),
+  bucket: z.string().min(3).describe('Bucket name.'),
   forcePathStyle: z
     .boolean()
     .optional()
-    .describe('Whether the bucket is named in the path and not in the host name.'),
+    .describe('Use path-style addressing: the bucket is in the URL path, not in the host name.'),
   credentialsSecret: named
     .optional()
-    .describe('The Secret with accessKey and secretKey. Without it, the surroundings let us in.'),
+    .describe('Secret with the keys accessKey and secretKey. If unset, ambient credentials are used.'),
 });
 
 const database = z.object({
@@ -41,21 +41,21 @@ const database = z.object({
       (name) => !reservedNames.test(name.toLowerCase()),
       'belongs to the server, and a restore of it would lock Quorate out: a Backup of quorate.io has the users, too',
     )
-    .describe('Its name.'),
+    .describe('Database name.'),
 });
 
 export const mysqlBackupSpec = z.object({
-  cluster: named.describe('The Cluster, in the same namespace.'),
+  cluster: named.describe('The Cluster to back up, in the same namespace.'),
   executor: z
     .object({
       mysqldump: z
-        .object({ databases: z.array(database).min(1).describe('The databases that are kept.') })
-        .describe('The one program that there is for it.'),
+        .object({ databases: z.array(database).min(1).describe('Databases to back up.') })
+        .describe('Options for mysqldump, the only supported executor.'),
     })
-    .describe('What is kept.'),
+    .describe('What to back up.'),
   storageProvider: z
-    .object({ s3: s3.describe('Amazon S3, or a store that speaks as it does.') })
-    .describe('Where it is kept.'),
+    .object({ s3: s3.describe('Amazon S3 or S3-compatible object storage.') })
+    .describe('Backup destination.'),
   scheduledMember,
 });
 
@@ -68,28 +68,28 @@ export const mysqlBackupResource = {
   singular: 'mysqlbackup',
   shortNames: [],
   description:
-    'A backup of some databases of a MySQL cluster. It is made once, when the resource is created.',
+    'A backup of selected databases of a MySQL cluster. It runs once, when the resource is created.',
   spec: mysqlBackupSpec,
   status: observedStatus('Scheduled, Running, Complete (it was kept, and read back) or Failed.').extend({
     outcome: z
-      .object({ location: z.string().optional().describe('The name of its file in the bucket.') })
+      .object({ location: z.string().optional().describe('Name of the backup file in the bucket.') })
       .optional()
-      .describe('What has come of it.'),
+      .describe('Result of the backup.'),
     ...times,
   }),
   printerColumns: [
-    { name: 'Cluster', type: 'string', jsonPath: '.spec.cluster.name', description: 'Whose data it is.' },
+    { name: 'Cluster', type: 'string', jsonPath: '.spec.cluster.name', description: 'Source cluster.' },
     {
       name: 'Location',
       type: 'string',
       jsonPath: '.status.outcome.location',
-      description: 'The name of its file, once it is complete.',
+      description: 'Name of the backup file, once complete.',
     },
     {
       name: 'Age',
       type: 'date',
       jsonPath: '.metadata.creationTimestamp',
-      description: 'Since when it exists.',
+      description: 'Time since creation.',
     },
   ],
 } satisfies ResourceDefinition;

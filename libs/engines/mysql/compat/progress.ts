@@ -6,7 +6,9 @@ import type { Condition, Plan } from '../../../reconciler/contract.ts';
 export const scheduledMember = z
   .string()
   .optional()
-  .describe('The archived operator wrote it when it began. Quorate leaves alone what has it.');
+  .describe(
+    'Set by the archived operator when it started the operation. Quorate ignores resources that have it.',
+  );
 
 /** What that operator has begun is never done again: after a switch, all its restores of years would be. */
 export const leftAlone: Plan = {
@@ -17,8 +19,8 @@ export const leftAlone: Plan = {
 };
 
 export const times = {
-  timeStarted: z.string().optional().describe('When it began.'),
-  timeCompleted: z.string().optional().describe('When it was complete.'),
+  timeStarted: z.string().optional().describe('Start time.'),
+  timeCompleted: z.string().optional().describe('Completion time.'),
 };
 
 /** The four conditions of that operator, from the state that a plan of Quorate's own kinds tells. */

@@ -20,8 +20,8 @@ import { conditionsOf, leftAlone, scheduledMember, times } from './progress.ts';
  */
 
 const restoreSpec = z.object({
-  cluster: named.describe('The Cluster that gets the data, in the same namespace.'),
-  backup: named.describe('The Backup, in the same namespace. It may be of another cluster.'),
+  cluster: named.describe('The Cluster to restore into, in the same namespace.'),
+  backup: named.describe('The Backup to restore, in the same namespace. It can come from another cluster.'),
   scheduledMember,
 });
 
@@ -33,17 +33,17 @@ export const mysqlRestoreResource = {
   plural: 'mysqlrestores',
   singular: 'mysqlrestore',
   shortNames: [],
-  description: 'Loads the databases of a Backup into a MySQL cluster that runs.',
+  description: 'Restores the databases of a Backup into a running MySQL cluster.',
   spec: restoreSpec,
   status: observedStatus('Scheduled, Running, Complete (the cluster has the data) or Failed.').extend(times),
   printerColumns: [
-    { name: 'Backup', type: 'string', jsonPath: '.spec.backup.name', description: 'The backup.' },
-    { name: 'Cluster', type: 'string', jsonPath: '.spec.cluster.name', description: 'Who gets its data.' },
+    { name: 'Backup', type: 'string', jsonPath: '.spec.backup.name', description: 'Source backup.' },
+    { name: 'Cluster', type: 'string', jsonPath: '.spec.cluster.name', description: 'Target cluster.' },
     {
       name: 'Completed',
       type: 'date',
       jsonPath: '.status.timeCompleted',
-      description: 'When the cluster had all of it.',
+      description: 'Completion time.',
     },
   ],
 } satisfies ResourceDefinition;

@@ -11,7 +11,7 @@ import { mysqlBackupResource, mysqlBackupSpec } from './backup.ts';
 /** BackupSchedule, as users of Oracle's archived operator know it: it creates a Backup whenever one is due. Pure. */
 
 const scheduleSpec = z.object({
-  schedule: schedule.describe('When backups are made, as cron writes it, in UTC.'),
+  schedule: schedule.describe('Backup schedule in cron format, in UTC.'),
   backupTemplate: mysqlBackupSpec.describe('The spec of each Backup.'),
 });
 
@@ -23,14 +23,19 @@ export const scheduleResource = {
   plural: 'mysqlbackupschedules',
   singular: 'mysqlbackupschedule',
   shortNames: [],
-  description: 'Creates backups of some databases of a MySQL cluster by a schedule.',
+  description: 'Creates scheduled backups of selected databases of a MySQL cluster.',
   spec: scheduleSpec,
   status: observedStatus('BackedUp: how the last Backup has ended.').extend({
-    lastBackup: z.string().optional().describe('When the last Backup was due that it has created.'),
+    lastBackup: z.string().optional().describe('Scheduled time of the last Backup created.'),
   }),
   printerColumns: [
-    { name: 'Schedule', type: 'string', jsonPath: '.spec.schedule', description: 'When backups are made.' },
-    { name: 'Last', type: 'date', jsonPath: '.status.lastBackup', description: 'When the last one was due.' },
+    { name: 'Schedule', type: 'string', jsonPath: '.spec.schedule', description: 'Backup schedule.' },
+    {
+      name: 'Last',
+      type: 'date',
+      jsonPath: '.status.lastBackup',
+      description: 'Scheduled time of the last Backup created.',
+    },
   ],
 } satisfies ResourceDefinition;
 

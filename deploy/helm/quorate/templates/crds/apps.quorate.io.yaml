@@ -25,7 +25,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Any ordered set of pods with names and volumes of their own, kept running by Quorate.
+          description: An ordered set of pods with stable names and their own volumes, managed by Quorate.
           type: object
           required:
             - spec
@@ -43,7 +43,7 @@ spec:
               properties:
                 members:
                   default: 3
-                  description: How many there are. Their names are <name>-0, <name>-1 and so on.
+                  description: Number of members. They are named <name>-0, <name>-1 and so on.
                   type: integer
                   minimum: 0
                   maximum: 1000
@@ -51,9 +51,9 @@ spec:
                 image:
                   type: string
                   minLength: 1
-                  description: The image of the members, with its tag.
+                  description: Container image, including the tag.
                 command:
-                  description: What they run; if absent, what the image runs.
+                  description: Container command. Defaults to the command of the image.
                   minItems: 1
                   type: array
                   items:
@@ -61,71 +61,71 @@ spec:
                 ports:
                   default:
                     client: 80
-                  description: Where members listen, by the name of the port.
+                  description: Ports that the members listen on, by port name.
                   type: object
                   properties:
                     client:
                       type: integer
                       minimum: 1
                       maximum: 65535
-                      description: Where clients come to.
+                      description: Client port.
                       format: int32
                   required:
                     - client
                   x-kubernetes-preserve-unknown-fields: true
                 storage:
-                  description: A volume for each member, which it keeps for life. Without it there is a folder that ends with
-                    the pod.
+                  description: A PVC for each member, kept for the member's lifetime. If unset, the data is deleted with the
+                    pod.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                     path:
                       default: /data
-                      description: The folder that it is seen at.
+                      description: Mount path of the volume.
                       type: string
                       pattern: ^\/
                 ready:
-                  description: "How a member tells that it is ready, as the readinessProbe of a container: {exec: {command:
-                    […]}} or {httpGet: {path: /, port: client}}."
+                  description: "Readiness probe, as in a container: {exec: {command: […]}} or {httpGet: {path: /, port:
+                    client}}."
                   type: object
                   properties: {}
                   x-kubernetes-preserve-unknown-fields: true
                 role:
-                  description: A command that prints in its last line what the member is, e.g. `primary`. `quorate status` shows
-                    it, and a `primary` or `leader` is restarted last.
+                  description: Command that prints the member's role as its last line, e.g. `primary`. `quorate status` shows
+                    the role. A `primary` or `leader` is restarted last.
                   minItems: 1
                   type: array
                   items:
                     type: string
                 leave:
-                  description: "A command that says whether the member may stop or restart now: 0 is yes, any other exit code is
-                    no, and its last line says why."
+                  description: Command that checks whether the member can stop or restart now. Exit code 0 allows it. Any other
+                    code refuses, and the last line of output gives the reason.
                   minItems: 1
                   type: array
                   items:
                     type: string
                 save:
-                  description: A program of the image, with its arguments, that writes a backup of the member at the address
-                    $(MEMBER) to its standard output. It runs in the pod of the backup, and is no script.
+                  description: Program in the image, with its arguments, that writes a backup of the member at address $(MEMBER)
+                    to stdout. It runs in the backup pod, not as a shell script.
                   minItems: 1
                   type: array
                   items:
                     type: string
                 load:
-                  description: A command that reads such a backup from its standard input, and puts it on the volume. It runs
-                    there before a restored member starts.
+                  description: Command that reads a backup from stdin and writes it to the volume. It runs before a restored
+                    member starts.
                   minItems: 1
                   type: array
                   items:
@@ -137,28 +137,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -170,16 +171,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -191,48 +192,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -240,12 +240,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -253,12 +253,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -268,7 +268,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -278,8 +278,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -289,8 +289,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -305,7 +304,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -313,7 +312,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -323,20 +322,21 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
               required:
                 - image
@@ -344,92 +344,93 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -443,17 +444,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -461,14 +462,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -476,13 +477,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -490,43 +491,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -537,16 +538,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Members desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -554,5 +555,5 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 {{- end }}

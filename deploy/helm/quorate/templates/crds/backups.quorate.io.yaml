@@ -25,7 +25,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A backup of a cluster. It is made once, when the resource is created.
+          description: A backup of a cluster. It runs once, when the resource is created.
           type: object
           required:
             - spec
@@ -47,46 +47,47 @@ spec:
                     kind:
                       type: string
                       minLength: 1
-                      description: Its kind, as its resource says it.
+                      description: Resource kind of the cluster.
                     name:
                       type: string
                       minLength: 1
-                      description: Its name, in the same namespace.
+                      description: Name of the cluster, in the same namespace.
                   required:
                     - kind
                     - name
-                  description: The cluster whose data is kept.
+                  description: The cluster to back up.
                 member:
-                  description: The name of a member. What it has is kept, also where it does not reach the others any more. This
-                    is the last resort where a majority is lost for good.
+                  description: Backs up this member, even if it can no longer reach the others. This is the last resort after a
+                    permanent loss of quorum.
                   type: string
                   minLength: 1
                 to:
                   type: object
                   properties:
                     s3:
-                      description: Amazon S3, or any store that speaks as it does.
+                      description: Amazon S3 or S3-compatible object storage.
                       type: object
                       properties:
                         bucket:
                           type: string
                           minLength: 3
-                          description: The name of the bucket.
+                          description: Bucket name.
                         prefix:
-                          description: A folder in it, below which everything is kept.
+                          description: Path prefix under which everything is stored.
                           type: string
                         region:
-                          description: Its region; us-east-1 if absent.
+                          description: Bucket region. Defaults to us-east-1.
                           type: string
                         endpoint:
-                          description: The store's address, where it is not Amazon's.
+                          description: Endpoint URL, if it is not Amazon S3.
                           type: string
                           format: uri
                         forcePathStyle:
-                          description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                          description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                            S3-compatible services require it."
                           type: boolean
                         secret:
-                          description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                          description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                           type: string
                           minLength: 1
                       required:
@@ -98,16 +99,16 @@ spec:
                         container:
                           type: string
                           minLength: 3
-                          description: The name of the container.
+                          description: Container name.
                         prefix:
-                          description: A folder in it, below which everything is kept.
+                          description: Path prefix under which everything is stored.
                           type: string
                         endpoint:
-                          description: The store's address, where it is not Azure's own.
+                          description: Endpoint URL, if it is not Azure's default.
                           type: string
                           format: uri
                         secret:
-                          description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                          description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                           type: string
                           minLength: 1
                       required:
@@ -119,52 +120,51 @@ spec:
                         bucket:
                           type: string
                           minLength: 3
-                          description: The name of the bucket.
+                          description: Bucket name.
                         prefix:
-                          description: A folder in it, below which everything is kept.
+                          description: Path prefix under which everything is stored.
                           type: string
                         endpoint:
-                          description: The store's address, where it is not Google's own.
+                          description: Endpoint URL, if it is not Google's default.
                           type: string
                           format: uri
                         secret:
-                          description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                          description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                           type: string
                           minLength: 1
                       required:
                         - bucket
                     claim:
-                      description: A PersistentVolumeClaim, for a first try without a store.
+                      description: A PersistentVolumeClaim, for trying out backups without object storage.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: The name of a claim in the same namespace, which has to be there.
+                          description: Name of an existing PVC in the same namespace.
                         prefix:
-                          description: A folder in it, below which everything is kept.
+                          description: Path prefix under which everything is stored.
                           type: string
                       required:
                         - name
-                  description: Where backups are kept.
+                  description: Backup destination.
                 encryption:
-                  description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                    them.
+                  description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                   type: object
                   properties:
                     secret:
                       type: string
                       minLength: 1
-                      description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                      description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                   required:
                     - secret
                 keep:
-                  description: How many backups of the cluster stay where this one is kept (7), or for how long (30d). Older
-                    ones are deleted once this one is safe. Only backups that have this field themselves are
-                    ever deleted.
+                  description: "Retention of the cluster's backups at this destination: a count (7) or an age (30d). Older
+                    backups are deleted once this one is complete. Only backups that set this field are ever
+                    deleted."
                   x-kubernetes-int-or-string: true
                 extra:
-                  description: It takes no place of those that "keep" counts, and goes as soon as so many newer ones are there.
+                  description: Excludes this backup from the count in "keep". It is deleted once that many newer backups exist.
                   type: boolean
               required:
                 - cluster
@@ -172,7 +172,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -186,57 +186,57 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 state:
-                  description: How far it is.
+                  description: State of the backup.
                   type: string
                   enum:
                     - Waiting
@@ -244,20 +244,20 @@ spec:
                     - Complete
                     - Failed
                 size:
-                  description: "How large it is: so far, or in all."
+                  description: Size written so far, or the total once complete.
                   type: string
                 sizeBytes:
-                  description: The same in bytes.
+                  description: Size in bytes.
                   type: integer
                   format: int64
                 location:
-                  description: Its folder where it is kept.
+                  description: Directory of the backup at the destination.
                   type: string
                 clusterVersion:
-                  description: The version of the database that it was made with.
+                  description: Database version at the time of the backup.
                   type: string
                 completedAt:
-                  description: When it was complete.
+                  description: Completion time.
                   type: string
       subresources:
         status: {}
@@ -265,21 +265,21 @@ spec:
         - name: Kind
           type: string
           jsonPath: .spec.cluster.kind
-          description: The kind of the cluster.
+          description: Resource kind of the cluster.
         - name: Cluster
           type: string
           jsonPath: .spec.cluster.name
-          description: The cluster whose data is kept.
+          description: The cluster to back up.
         - name: State
           type: string
           jsonPath: .status.state
-          description: How far it is.
+          description: State of the backup.
         - name: Size
           type: string
           jsonPath: .status.size
-          description: How large it is.
+          description: Size of the backup.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 {{- end }}

@@ -25,7 +25,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: A replica set of MongoDB, kept running by Quorate.
+          description: A MongoDB replica set managed by Quorate.
           type: object
           required:
             - spec
@@ -43,21 +43,21 @@ spec:
               properties:
                 version:
                   default: 8.0.23
-                  description: 'The version of MongoDB, e.g. "8.0.23": the tag of the image. The oldest is 4.4.2.'
+                  description: MongoDB version, used as the image tag, e.g. "8.0.23". The minimum is 4.4.2.
                   type: string
                   pattern: ^(4\.4\.([2-9]|[1-9][0-9]+)|([5-9]|[1-9][0-9]+)\.[0-9]+\.[0-9]+)([-+.][0-9A-Za-z.+-]+)?$
                 featureCompatibilityVersion:
-                  description: The version whose features the members use, e.g. "7.0". As long as it stays, you can go back to
-                    that version. If absent, it is raised as soon as all members run a newer one.
+                  description: Pins the feature compatibility version (FCV), e.g. "7.0", so that you can downgrade to that
+                    version. If unset, the FCV is raised as soon as all members run a newer version.
                   type: string
                   pattern: ^[0-9]+\.[0-9]+$
                 image:
                   default: docker.io/library/mongo
-                  description: The image without its tag.
+                  description: Container image, without the tag.
                   type: string
                 members:
                   default: 3
-                  description: How many members there are. Three can lose one of them, five can lose two. Seven of them vote.
+                  description: Number of members. 3 tolerate one failure, 5 tolerate two. At most 7 vote.
                   type: integer
                   minimum: 1
                   maximum: 50
@@ -65,39 +65,40 @@ spec:
                 storage:
                   default:
                     size: 10Gi
-                  description: The volume of each member.
+                  description: The PVC of each member.
                   type: object
                   properties:
                     size:
                       default: 10Gi
-                      description: How much each member has.
+                      description: PVC size of each member.
                       type: string
                       pattern: ^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$
                     class:
-                      description: The storage class; that of the Kubernetes cluster if absent.
+                      description: StorageClass name. If unset, the default StorageClass is used.
                       type: string
                       minLength: 1
                     keepAfterDelete:
-                      description: How long the volumes stay when the cluster is deleted, e.g. "12h"; 0 deletes them at once.
-                        Applied again within that time, it has its data. A day if absent.
+                      description: How long PVCs are retained after the cluster is deleted, e.g. "12h". Defaults to one day. 0
+                        deletes them immediately. A cluster recreated within that time gets its data back.
                       x-kubernetes-int-or-string: true
                 config:
-                  description: "Settings of MongoDB, as in mongod.conf, e.g. {operationProfiling: {mode: slowOp}}."
+                  description: "mongod.conf settings, e.g. {operationProfiling: {mode: slowOp}}."
                   type: object
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
                 password:
                   default: {}
-                  description: That of the user "app", who owns the database "app". It is in the Secret <name>-app.
+                  description: Password of the user "app", which owns the database "app". It is published in the Secret
+                    <name>-app.
                   type: object
                   properties:
                     secret:
-                      description: The Secret that has it, as "password". If absent, one is made.
+                      description: Secret with the password in the key "password". If unset, a password is generated.
                       type: string
                       minLength: 1
                 users:
-                  description: Users beside "app". They come by way of the database "app", and may write to those that belong to
-                    them.
+                  description: Users in addition to "app". They authenticate against the database "app" and can write to the
+                    databases they own.
                   type: array
                   items:
                     type: object
@@ -106,16 +107,17 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name that it comes with.
+                        description: User name.
                       secret:
                         type: string
                         minLength: 1
-                        description: The Secret that has its password, as "password". When it changes there, it is changed here.
+                        description: Secret with the user's password in the key "password". Changing the Secret changes the password
+                          in the database.
                     required:
                       - name
                       - secret
                 databases:
-                  description: 'Databases beside "app". One that you take out stays as it is: drop it yourself.'
+                  description: Databases in addition to "app". Removing one from the list does not drop it.
                   type: array
                   items:
                     type: object
@@ -124,41 +126,40 @@ spec:
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
-                        description: The name of the database.
+                        description: Database name.
                       owner:
                         default: app
-                        description: The user who may do everything in it.
+                        description: User with all privileges on the database.
                         type: string
                         maxLength: 63
                         pattern: ^[a-z][a-z0-9_]*$
                     required:
                       - name
                 tls:
-                  description: Members speak TLS, to each other and to clients. Their certificates are made and renewed.
+                  description: Enables TLS between members and for clients. Certificates are issued and renewed automatically.
                   type: object
                   properties:
                     issuerRef:
-                      description: The issuer of cert-manager that makes the certificates. Without it, Quorate makes an authority of
-                        its own for this cluster.
+                      description: cert-manager issuer for the certificates. If unset, Quorate creates a CA for this cluster.
                       type: object
                       properties:
                         name:
                           type: string
                           minLength: 1
-                          description: Its name.
+                          description: Name of the issuer.
                         kind:
                           default: Issuer
                           description: Issuer, ClusterIssuer, or a kind of another group.
                           type: string
                         group:
                           default: cert-manager.io
-                          description: The API group of that kind.
+                          description: API group of the issuer.
                           type: string
                       required:
                         - name
                     clientGracePeriod:
-                      description: 'When TLS is enabled on a running cluster: how long clients may still connect without it after
-                        the Secret <name>-app has changed, e.g. "10m". Two minutes if absent.'
+                      description: 'When TLS is enabled on a running cluster: how long plaintext clients are still accepted after
+                        the Secret <name>-app is updated, e.g. "10m". Defaults to two minutes.'
                       x-kubernetes-int-or-string: true
                 backup:
                   type: object
@@ -167,28 +168,29 @@ spec:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -200,16 +202,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -221,48 +223,47 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     schedule:
-                      description: "When backups are made, as cron writes it: minute, hour, day, month, day of the week. Without it,
-                        only when somebody creates a Backup."
+                      description: "Backup schedule in cron format: minute, hour, day, month, weekday. If unset, backups run only
+                        when you create a Backup."
                       type: string
                     timeZone:
                       default: UTC
@@ -270,12 +271,12 @@ spec:
                       type: string
                     keep:
                       default: 7
-                      description: How many backups of the schedule stay, e.g. 7, or for how long, e.g. 30d. An older one is deleted
-                        once a newer one is safe.
+                      description: "Retention of scheduled backups: a count, e.g. 7, or an age, e.g. 30d. An older backup is deleted
+                        only once a newer one is complete."
                       x-kubernetes-int-or-string: true
                     drill:
-                      description: "How often the latest backup is restored into a cluster of one member, read, and thrown away:
-                        only so is it known to be good."
+                      description: Interval between restore tests. Each restores the latest backup into a one-member cluster, reads
+                        the data and deletes that cluster.
                       type: string
                       enum:
                         - daily
@@ -283,12 +284,12 @@ spec:
                         - monthly
                   required:
                     - to
-                  description: Backups of this cluster.
+                  description: Backup settings.
                 pod:
                   type: object
                   properties:
                     labels:
-                      description: Labels added to each member pod. Reserved are "app.kubernetes.io/managed-by", "quorate.io/…".
+                      description: 'Labels added to each member pod. Reserved: "app.kubernetes.io/managed-by", "quorate.io/…".'
                       type: object
                       additionalProperties:
                         type: string
@@ -298,7 +299,7 @@ spec:
                       additionalProperties:
                         type: string
                     nodeSelector:
-                      description: Only nodes with these labels run members.
+                      description: Node selector of the member pods.
                       type: object
                       additionalProperties:
                         type: string
@@ -308,8 +309,8 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     antiAffinity:
-                      description: Never two members of this cluster on one node. It adds a required pod anti-affinity by host name.
-                        Without it, members only prefer different nodes and zones.
+                      description: Adds a required pod anti-affinity by host name, so that no two members share a node. Otherwise,
+                        different nodes and zones are only preferred.
                       type: boolean
                     tolerations:
                       description: Tolerations of the member pods, as in a pod.
@@ -319,8 +320,7 @@ spec:
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
                     topologySpreadConstraints:
-                      description: How the member pods are spread, as in a pod. It replaces the default spreading over nodes and
-                        zones.
+                      description: Topology spread constraints, as in a pod. They replace the default spread over nodes and zones.
                       type: array
                       items:
                         type: object
@@ -335,7 +335,7 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     env:
-                      description: Environment of the members, as in a container.
+                      description: Environment variables of the members, as in a container.
                       type: array
                       items:
                         type: object
@@ -343,7 +343,7 @@ spec:
                           name:
                             type: string
                             minLength: 1
-                            description: The name of the variable.
+                            description: Name of the environment variable.
                         required:
                           - name
                         x-kubernetes-preserve-unknown-fields: true
@@ -353,117 +353,118 @@ spec:
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                     imagePullSecrets:
-                      description: Secrets with which the image is pulled, as in a pod.
+                      description: Image pull Secrets, as in a pod.
                       type: array
                       items:
                         type: object
                         properties: {}
                         x-kubernetes-preserve-unknown-fields: true
-                  description: How the pods of the members are made.
+                  description: Settings of the member pods.
                 preset:
-                  description: A Preset of this namespace. It fills in what is not set here, once, and limits what may be set.
+                  description: Name of a Preset in the same namespace. It fills in unset fields once, and limits the allowed
+                    values.
                   type: string
                   pattern: ^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$
                 replaceAfter:
-                  description: How long a member on a NotReady node is waited for before it is replaced, e.g. "1h". 30 minutes
-                    if absent. With "never", not even a member whose node is deleted is replaced without a
-                    request.
+                  description: How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes.
+                    With "never", members are replaced only on request, even if their node is deleted.
                   type: string
                   pattern: ^(never|[1-9][0-9]{0,5}[smhdw])$
                 paused:
                   default: false
-                  description: While true, Quorate leaves everything of this cluster as it is.
+                  description: Pauses reconciliation. While true, Quorate changes nothing in this cluster.
                   type: boolean
             status:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
                     properties:
                       type:
                         type: string
-                        description: "Available: clients are served. Recovering, Scaling, Upgrading: Quorate is at it. SpecApplied:
-                          False names the fields that running members were not made with. Degraded: something
-                          hinders the cluster. SurvivesNodeLoss, SurvivesZoneLoss: False names the node or
-                          zone whose loss would stop it. VersionSupported: False if the version is end of
-                          life. Returned: it began with the data of a deleted cluster of its name. Blocked:
-                          Quorate cannot or will not go on."
+                        description: "Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in
+                          progress. SpecApplied: False lists the fields not yet applied to running members.
+                          Degraded: the cluster has a problem. SurvivesNodeLoss, SurvivesZoneLoss: False names
+                          the node or zone whose loss would stop the cluster. VersionSupported: False if the
+                          version is end of life. Returned: the cluster started from the data of a deleted
+                          cluster of the same name. Blocked: Quorate cannot or will not proceed."
                       status:
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 phase:
-                  description: Creating until it serves for the first time; Failed while it has ceased to; else Running.
+                  description: Creating until the cluster is first available, Failed while it is unavailable after that,
+                    otherwise Running.
                   type: string
                   enum:
                     - Creating
                     - Running
                     - Failed
                 members:
-                  description: The members by name.
+                  description: Member names, by readiness.
                   type: object
                   properties:
                     ready:
-                      description: Members that serve.
+                      description: Members that are ready.
                       type: array
                       items:
                         type: string
                     unready:
-                      description: Members that do not, or not yet.
+                      description: Members that are not ready.
                       type: array
                       items:
                         type: string
@@ -477,17 +478,17 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           node:
                             type: string
-                            description: Its node.
+                            description: Node that runs the member.
                           zone:
-                            description: The zone of its node.
+                            description: Zone of that node.
                             type: string
                         required:
                           - name
                           - node
-                      description: The members that have a node.
+                      description: Members that are scheduled to a node.
                     nodes:
                       type: array
                       items:
@@ -495,14 +496,14 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                           drain:
                             type: string
                             enum:
@@ -510,13 +511,13 @@ spec:
                               - Switchover
                               - Waits
                               - Stopped
-                            description: "If it is drained: members are evicted, leadership moves too, the drain waits for the PDB, or the
-                              cluster stops."
+                            description: "Effect of draining it: members are evicted, a switchover is also needed, the drain waits for the
+                              PDB, or the cluster stops."
                         required:
                           - name
                           - loss
                           - drain
-                      description: The nodes that have members.
+                      description: Nodes that run members.
                     zones:
                       type: array
                       items:
@@ -524,43 +525,43 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name.
+                            description: Member name.
                           loss:
                             type: string
                             enum:
                               - Degraded
                               - Failover
                               - Stopped
-                            description: "If it is lost: the cluster serves on with fewer members, fails over, or stops."
+                            description: "Effect of losing it: the cluster stays available with fewer members, fails over, or stops."
                         required:
                           - name
                           - loss
-                      description: The zones that have members.
+                      description: Zones that run members.
                   required:
                     - members
                     - nodes
                     - zones
-                  description: Where the members run, and what the loss of each node and zone would do.
+                  description: Member placement, and the effect of losing each node and zone.
                 readyMembers:
-                  description: How many members are ready.
+                  description: Number of ready members.
                   type: integer
                   format: int64
                 currentVersion:
-                  description: The version that all members have at least.
+                  description: Lowest version that any member runs.
                   type: string
                 targetVersion:
-                  description: The version being upgraded to; absent when none is.
+                  description: Target version of the upgrade in progress, if any.
                   type: string
                 serviceName:
-                  description: The service for clients.
+                  description: Name of the client Service.
                   type: string
                 binding:
-                  description: The Secret that tells applications how to connect.
+                  description: Secret with the connection details for applications.
                   type: object
                   properties:
                     name:
                       type: string
-                      description: Its name.
+                      description: Name of the Secret.
                   required:
                     - name
       subresources:
@@ -571,16 +572,16 @@ spec:
       additionalPrinterColumns:
         - name: Members
           jsonPath: .spec.members
-          description: Members wanted.
+          description: Members desired.
           type: integer
         - name: Ready
           type: integer
           jsonPath: .status.readyMembers
-          description: Members that serve.
+          description: Members that are ready.
         - name: Version
           type: string
           jsonPath: .status.currentVersion
-          description: The version that runs.
+          description: Running version.
         - name: Phase
           type: string
           jsonPath: .status.phase
@@ -588,5 +589,5 @@ spec:
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 {{- end }}

@@ -25,7 +25,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Loads the databases of a Backup into a MySQL cluster that runs.
+          description: Restores the databases of a Backup into a running MySQL cluster.
           type: object
           required:
             - spec
@@ -47,22 +47,23 @@ spec:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
-                  description: The Cluster that gets the data, in the same namespace.
+                  description: The Cluster to restore into, in the same namespace.
                 backup:
                   type: object
                   properties:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the referenced object.
                   required:
                     - name
-                  description: The Backup, in the same namespace. It may be of another cluster.
+                  description: The Backup to restore, in the same namespace. It can come from another cluster.
                 scheduledMember:
-                  description: The archived operator wrote it when it began. Quorate leaves alone what has it.
+                  description: Set by the archived operator when it started the operation. Quorate ignores resources that have
+                    it.
                   type: string
               required:
                 - cluster
@@ -71,7 +72,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -85,60 +86,60 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 timeStarted:
-                  description: When it began.
+                  description: Start time.
                   type: string
                 timeCompleted:
-                  description: When it was complete.
+                  description: Completion time.
                   type: string
       subresources:
         status: {}
@@ -146,13 +147,13 @@ spec:
         - name: Backup
           type: string
           jsonPath: .spec.backup.name
-          description: The backup.
+          description: Source backup.
         - name: Cluster
           type: string
           jsonPath: .spec.cluster.name
-          description: Who gets its data.
+          description: Target cluster.
         - name: Completed
           type: date
           jsonPath: .status.timeCompleted
-          description: When the cluster had all of it.
+          description: Completion time.
 {{- end }}

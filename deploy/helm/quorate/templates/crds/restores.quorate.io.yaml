@@ -25,7 +25,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Makes a cluster with the data of a backup.
+          description: Restores a backup into a cluster.
           type: object
           required:
             - spec
@@ -42,39 +42,41 @@ spec:
               type: object
               properties:
                 backup:
-                  description: The name of a Backup in the same namespace. Where that is gone, say "from" instead.
+                  description: Name of a Backup in the same namespace. If that resource no longer exists, use "from".
                   type: string
                   minLength: 1
                 from:
-                  description: Where a backup is whose resource is gone, e.g. with the Kubernetes cluster that it was in.
+                  description: Location of a backup whose Backup resource no longer exists, e.g. after the loss of the
+                    Kubernetes cluster.
                   type: object
                   properties:
                     to:
                       type: object
                       properties:
                         s3:
-                          description: Amazon S3, or any store that speaks as it does.
+                          description: Amazon S3 or S3-compatible object storage.
                           type: object
                           properties:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             region:
-                              description: Its region; us-east-1 if absent.
+                              description: Bucket region. Defaults to us-east-1.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Amazon's.
+                              description: Endpoint URL, if it is not Amazon S3.
                               type: string
                               format: uri
                             forcePathStyle:
-                              description: Whether the bucket is named in the path and not in the host name, as many other stores need it.
+                              description: "Use path-style addressing: the bucket is in the URL path, not in the host name. Many
+                                S3-compatible services require it."
                               type: boolean
                             secret:
-                              description: The name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+                              description: Name of a Secret in the same namespace, with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -86,16 +88,16 @@ spec:
                             container:
                               type: string
                               minLength: 3
-                              description: The name of the container.
+                              description: Container name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Azure's own.
+                              description: Endpoint URL, if it is not Azure's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
+                              description: Name of a Secret in the same namespace, with AZURE_STORAGE_ACCOUNT and AZURE_STORAGE_KEY.
                               type: string
                               minLength: 1
                           required:
@@ -107,75 +109,75 @@ spec:
                             bucket:
                               type: string
                               minLength: 3
-                              description: The name of the bucket.
+                              description: Bucket name.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                             endpoint:
-                              description: The store's address, where it is not Google's own.
+                              description: Endpoint URL, if it is not Google's default.
                               type: string
                               format: uri
                             secret:
-                              description: The name of a Secret in the same namespace, with credentials.json, the key of a service account.
+                              description: Name of a Secret in the same namespace, with credentials.json, the key of a service account.
                               type: string
                               minLength: 1
                           required:
                             - bucket
                         claim:
-                          description: A PersistentVolumeClaim, for a first try without a store.
+                          description: A PersistentVolumeClaim, for trying out backups without object storage.
                           type: object
                           properties:
                             name:
                               type: string
                               minLength: 1
-                              description: The name of a claim in the same namespace, which has to be there.
+                              description: Name of an existing PVC in the same namespace.
                             prefix:
-                              description: A folder in it, below which everything is kept.
+                              description: Path prefix under which everything is stored.
                               type: string
                           required:
                             - name
-                      description: Where backups are kept.
+                      description: Backup destination.
                     encryption:
-                      description: A key with which backups are encrypted before they leave the cluster. Whoever loses it, loses
-                        them.
+                      description: Encrypts backups before they leave the cluster. Without the key, they cannot be restored.
                       type: object
                       properties:
                         secret:
                           type: string
                           minLength: 1
-                          description: The name of a Secret whose entry "key" holds it, as `age-keygen` writes it.
+                          description: Secret whose entry "key" holds the encryption key, as written by `age-keygen`.
                       required:
                         - secret
                     kind:
                       type: string
                       minLength: 1
-                      description: The "kind" in the resource of the cluster that it is of.
+                      description: Resource kind of the source cluster.
                     location:
                       type: string
                       minLength: 1
-                      description: The folder of the backup there, as status.location of the Backup said.
+                      description: Directory of the backup at the destination, as in the Backup's status.location.
                   required:
                     - to
                     - kind
                     - location
                 of:
-                  description: 'The cluster whose last backup it is, or the last before "at": instead of "backup" and "from".'
+                  description: Restores this cluster's latest backup, or its latest before "at". Use it instead of "backup" and
+                    "from".
                   type: object
                   properties:
                     kind:
                       type: string
                       minLength: 1
-                      description: The "kind" in its resource.
+                      description: Resource kind of the cluster.
                     name:
                       type: string
                       minLength: 1
-                      description: Its name, in the same namespace. It may be gone by now.
+                      description: Name of the source cluster, in the same namespace. It does not have to exist any more.
                   required:
                     - kind
                     - name
                 at:
-                  description: The moment to go back to, e.g. "2026-12-24T10:00:00Z". The cluster has to have
-                    spec.backup.continuous. If absent, the backup is restored as it is.
+                  description: Target time for point-in-time recovery (PITR), e.g. "2026-12-24T10:00:00Z". Requires
+                    spec.backup.continuous on the source cluster. If unset, only the backup is restored.
                   type: string
                   format: date-time
                 cluster:
@@ -184,26 +186,26 @@ spec:
                     name:
                       type: string
                       minLength: 1
-                      description: Its name.
+                      description: Name of the target cluster.
                     replace:
                       default: false
-                      description: Whether there may be a cluster of that name. Then the backup replaces what that has, once it was
-                        read and found whole. The volumes of before stay for a day, or as long as
-                        storage.keepAfterDelete of the cluster says if that is longer.
+                      description: Allows restoring over an existing cluster of that name. Its data is replaced after the backup has
+                        been read and verified. The old PVCs are kept for one day, or for the cluster's
+                        storage.keepAfterDelete if that is longer.
                       type: boolean
                     spec:
-                      description: "The spec of a new one: other fields than those of the cluster that the backup is of, or all, if
-                        that one is gone."
+                      description: "Spec of the new cluster: overrides for the source cluster's spec, or the whole spec if the
+                        source no longer exists."
                       type: object
                       properties: {}
                       x-kubernetes-preserve-unknown-fields: true
                   required:
                     - name
-                  description: The cluster that begins with the backup.
+                  description: The cluster to restore into.
                 drill:
                   default: false
-                  description: Whether this only proves that the backup can be restored. The cluster has one member, and goes as
-                    soon as all that it has was read. So does this resource.
+                  description: Runs a restore test only. The backup is restored into a one-member cluster. After all its data
+                    has been read, the cluster and this Restore are deleted.
                   type: boolean
               required:
                 - cluster
@@ -211,7 +213,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -226,57 +228,57 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 state:
-                  description: How far it is.
+                  description: State of the restore.
                   type: string
                   enum:
                     - Waiting
@@ -289,17 +291,17 @@ spec:
         - name: Backup
           type: string
           jsonPath: .spec.backup
-          description: The backup.
+          description: Source backup.
         - name: Cluster
           type: string
           jsonPath: .spec.cluster.name
-          description: The cluster that begins with it.
+          description: The cluster to restore into.
         - name: State
           type: string
           jsonPath: .status.state
-          description: How far it is.
+          description: State of the restore.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 {{- end }}

@@ -25,7 +25,7 @@ spec:
       storage: true
       schema:
         openAPIV3Schema:
-          description: Brings clusters of one kind to another version, in waves. The first failure stops it.
+          description: Upgrades clusters of one kind to another version, in waves. It stops at the first failure.
           type: object
           required:
             - spec
@@ -44,19 +44,20 @@ spec:
                 kind:
                   type: string
                   minLength: 1
-                  description: The kind of the clusters, as their resources say it.
+                  description: Resource kind of the clusters to upgrade.
                 to:
                   type: string
                   pattern: ^[0-9A-Za-z][0-9A-Za-z._+-]{0,127}$
-                  description: Their new spec.version. Of a kind that has none, the tag of spec.image.
+                  description: New spec.version. For a kind without that field, the new tag of spec.image.
                 allowMajor:
                   default: false
-                  description: Clusters may go to another major version. Otherwise nothing begins if one would.
+                  description: Allows major version upgrades. Otherwise the Upgrade does not start if any cluster would change
+                    its major version.
                   type: boolean
                 selector:
                   default: {}
-                  description: Only clusters with these labels. It chooses among those of its own namespace, and those that name
-                    this in their label quorate.io/upgrades-by.
+                  description: Label selector for the clusters. It applies to clusters in the Upgrade's namespace, and to
+                    clusters that name that namespace in their label quorate.io/upgrades-by.
                   type: object
                   additionalProperties:
                     type: string
@@ -65,19 +66,19 @@ spec:
                     - 1
                     - 10%
                     - 50%
-                  description: "How many have the new version after each wave: a number, or a share. A last wave takes the
-                    rest."
+                  description: Cumulative number or percentage of clusters upgraded after each wave. A final wave upgrades the
+                    rest.
                   maxItems: 100
                   type: array
                   items:
                     x-kubernetes-int-or-string: true
                 wellFor:
                   default: 10m
-                  description: How long all that have the new version must be well before the next wave begins.
+                  description: How long all upgraded clusters must be healthy before the next wave starts.
                   x-kubernetes-int-or-string: true
                 paused:
                   default: false
-                  description: While true, no more clusters get the new version. Those that have begun go on.
+                  description: While true, no further cluster starts upgrading. Upgrades in progress continue.
                   type: boolean
               required:
                 - kind
@@ -86,7 +87,7 @@ spec:
               type: object
               properties:
                 conditions:
-                  description: What holds at present, one entry a type.
+                  description: Current conditions, one per type.
                   type: array
                   items:
                     type: object
@@ -100,57 +101,57 @@ spec:
                           - "True"
                           - "False"
                           - Unknown
-                        description: Whether the condition holds.
+                        description: Status of the condition.
                       reason:
-                        description: The situation in one word.
+                        description: Machine-readable reason for the status.
                         type: string
                       message:
-                        description: The situation in one sentence.
+                        description: Human-readable explanation.
                         type: string
                       lastTransitionTime:
-                        description: Since when the status is what it is.
+                        description: When the status last changed.
                         type: string
                       lastUpdateTime:
-                        description: When anything of this condition changed last.
+                        description: When any field of this condition last changed.
                         type: string
                       observedGeneration:
-                        description: The generation of the resource that this was seen for.
+                        description: The metadata.generation that this condition is based on.
                         type: integer
                         format: int64
                     required:
                       - type
                       - status
                 blocked:
-                  description: Why Quorate does not go on; absent while it does.
+                  description: Why Quorate cannot proceed. Absent unless the cluster is blocked.
                   type: object
                   properties:
                     rule:
                       type: string
-                      description: The rule that stands in the way.
+                      description: The rule that blocks progress.
                     evidence:
                       type: string
-                      description: What was seen.
+                      description: What Quorate observed.
                     action:
                       type: string
-                      description: What a person can do.
+                      description: What you can do to unblock the cluster.
                     loss:
-                      description: "What is lost for good, where the cluster can go on without it: as the annotation
-                        quorate.io/accept-loss names it to accept that."
+                      description: What is permanently lost, if the cluster can continue without it. To accept the loss, set the
+                        annotation quorate.io/accept-loss to this value.
                       type: string
                     since:
                       type: string
-                      description: Since when it is blocked for this reason.
+                      description: When the cluster became blocked for this reason.
                   required:
                     - rule
                     - evidence
                     - action
                     - since
                 observedGeneration:
-                  description: The generation of the resource that this status is about.
+                  description: The metadata.generation that this status is based on.
                   type: integer
                   format: int64
                 state:
-                  description: How far it is. Stopped and Complete are final.
+                  description: State of the Upgrade. Stopped and Complete are final.
                   type: string
                   enum:
                     - Waiting
@@ -159,10 +160,10 @@ spec:
                     - Stopped
                     - Complete
                 wave:
-                  description: The wave that has begun last, e.g. "2 of 4".
+                  description: Most recently started wave, e.g. "2 of 4".
                   type: string
                 upgraded:
-                  description: How many are well with the new version, e.g. "3 of 30".
+                  description: Number of healthy clusters on the new version, e.g. "3 of 30".
                   type: string
       subresources:
         status: {}
@@ -170,25 +171,25 @@ spec:
         - name: Kind
           type: string
           jsonPath: .spec.kind
-          description: The kind of the clusters.
+          description: Resource kind of the clusters to upgrade.
         - name: To
           type: string
           jsonPath: .spec.to
-          description: Their new version.
+          description: Target version.
         - name: State
           type: string
           jsonPath: .status.state
-          description: How far it is.
+          description: State of the Upgrade.
         - name: Wave
           type: string
           jsonPath: .status.wave
-          description: The wave that has begun last.
+          description: Most recently started wave.
         - name: Upgraded
           type: string
           jsonPath: .status.upgraded
-          description: Well with the new version.
+          description: Healthy clusters on the new version.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
-          description: Since when it exists.
+          description: Time since creation.
 {{- end }}
