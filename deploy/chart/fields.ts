@@ -18,18 +18,18 @@ export const url = (pattern: RegExp, description: string) =>
 const quantities = z.record(z.string(), z.union([z.string(), z.number()]));
 
 export const resources = (requests: Record<string, string>, limits: Record<string, string>) =>
-  group('What the container asks for, and the most it gets.', {
-    requests: quantities.default(requests).describe('What the scheduler reserves.'),
+  group('Container resource requests and limits.', {
+    requests: quantities.default(requests).describe('Resources that the scheduler reserves.'),
     limits: quantities
       .default(limits)
-      .describe('Above the memory it is restarted, above the CPU slowed down.'),
+      .describe('The container is restarted above the memory limit, and throttled above the CPU limit.'),
   });
 
 export const image = (repository: string, tag: string, tagDescription = 'Tag.') => ({
-  repository: z.string().min(1).default(repository).describe('Image without its tag.'),
+  repository: z.string().min(1).default(repository).describe('Image, without the tag.'),
   tag: z.string().default(tag).describe(tagDescription),
   pullPolicy: z
     .enum(['Always', 'IfNotPresent', 'Never'])
     .default('IfNotPresent')
-    .describe('When nodes fetch the image.'),
+    .describe('Image pull policy.'),
 });

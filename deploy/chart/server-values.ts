@@ -3,87 +3,90 @@ import { group, image, resources, text, url } from './fields.ts';
 
 /** The values of the chart for NATS and Redis. */
 
-const persistence = group('The claim of the bundled NATS, for the history that people ask about.', {
+const persistence = group('PVC of the bundled NATS, which stores the event and decision history.', {
   enabled: z
     .boolean()
     .default(true)
     .describe(
-      'Whether there is one. Without, the history ends with each pod. Quorate itself needs none, so this can be changed at any time; turning it off deletes the claim.',
+      'Creates the PVC. Without it, the history is lost with the pod. Reconciliation does not depend on it, so ' +
+        'you can change this at any time. Disabling it deletes the PVC.',
     ),
-  size: z.string().default('4Gi').describe('Its size; the streams reserve 2.1 GiB of it.'),
-  storageClass: text("Its storage class; empty: the cluster's default."),
+  size: z.string().default('4Gi').describe('PVC size. The streams reserve 2.1 GiB.'),
+  storageClass: text('StorageClass name. If empty, the default StorageClass is used.'),
   existingClaim: text(
-    'A PVC of yours, in place of one of the chart. Empty: the one that the first version of the chart has made, if Helm finds it.',
+    "An existing PVC to use instead of the chart's. If empty, the PVC created by the first chart version is " +
+      'used, if Helm finds it.',
   ),
   chown: z
     .boolean()
     .default(true)
     .describe(
-      'Whether the pod first makes the volume its own, as root with no capability but CHOWN, since hostPath and NFS ignore `fsGroup`. Turn it off in a namespace for `restricted` pods.',
+      "Changes the volume's owner at pod start, as root with only the CHOWN capability, because hostPath and NFS " +
+        'ignore `fsGroup`. Disable it in a namespace that enforces `restricted` pod security.',
     ),
 });
 
 const tls = (server: string) =>
-  group(`Certificates for TLS to an existing ${server}.`, {
+  group(`TLS certificates for an external ${server}.`, {
     existingSecret: text(
-      'Name of the Secret that holds them. Not needed where a public authority vouches for the server.',
+      'Secret with the certificates. Not needed if a public CA signed the server certificate.',
     ),
     caKey: z
       .string()
       .default('ca.crt')
       .describe(
-        'Key in the Secret of the authorities (PEM) that may vouch for the server; empty: those of Node.',
+        'Secret key of the CA bundle (PEM) that verifies the server. If empty, the CAs that Node.js trusts are used.',
       ),
-    certKey: text('Key in the Secret of the certificate (PEM) that Quorate shows, for mutual TLS.'),
-    keyKey: text('Key in the Secret of the private key (PEM) of that certificate.'),
+    certKey: text('Secret key of the client certificate (PEM), for mutual TLS.'),
+    keyKey: text("Secret key of the client certificate's private key (PEM)."),
   });
 
 export const nats = group('NATS with JetStream: the message bus.', {
   url: url(
     /^((nats|tls):\/\/[^@,\s]+(,(nats|tls):\/\/[^@,\s]+)*)?$/,
-    'URLs of an existing NATS, separated by commas, without credentials: `nats://…`, or `tls://…` for TLS. Empty: one is installed for Quorate, a single server.',
+    'Comma-separated URLs of an external NATS, without credentials: `nats://…`, or `tls://…` for TLS. If ' +
+      'empty, the chart installs a single NATS server.',
   ),
   streamPrefix: url(
     /^[\w-]*$/,
-    'Goes before the names of the streams EVENTS, DECISIONS and DEAD, where an existing NATS has streams of these names, e.g. `QUORATE_`.',
+    'Prefix for the stream names EVENTS, DECISIONS and DEAD, e.g. `QUORATE_`. Set it if an external NATS already uses these names.',
   ),
-  auth: group('Credentials for an existing NATS.', {
-    existingSecret: text('Name of the Secret that holds them; empty: none are needed.'),
-    userKey: text('Key in the Secret of the user name.'),
+  auth: group('Credentials for an external NATS.', {
+    existingSecret: text('Secret with the credentials. Leave it empty if none are needed.'),
+    userKey: text('Secret key of the user name.'),
     passwordKey: text('Key in the Secret of the password.'),
-    tokenKey: text('Key in the Secret of a token, instead of user and password.'),
-    credsKey: text(
-      'Key in the Secret of a credentials file (JWT and seed), as `nsc generate creds` writes it.',
-    ),
+    tokenKey: text('Secret key of a token, used instead of user and password.'),
+    credsKey: text('Secret key of a credentials file (JWT and seed) from `nsc generate creds`.'),
   }),
   tls: tls('NATS'),
   image: group(
-    'Image of the bundled NATS; any that has `nats-server`, `sh`, `sleep` and `chown` on its PATH.',
+    'Image of the bundled NATS. It needs `nats-server`, `sh`, `sleep` and `chown` on its PATH.',
     image('docker.io/library/nats', '2.14.5-alpine'),
   ),
   persistence,
   resources: resources({ cpu: '50m', memory: '64Mi' }, { cpu: '1', memory: '512Mi' }),
 });
 
-export const redis = group('Redis: the queue of tasks.', {
+export const redis = group('Redis: the task queue.', {
   url: url(
     /^(rediss?:\/\/[^@,\s]+)?$/,
-    'URL of an existing Redis: `redis://…`, or `rediss://…` for TLS, without credentials. It must not evict (maxmemory-policy noeviction). Empty: one is installed for Quorate, a single server.',
+    'URL of an external Redis, without credentials: `redis://…`, or `rediss://…` for TLS. It must run with ' +
+      '`maxmemory-policy noeviction`. If empty, the chart installs a single Redis server.',
   ),
-  auth: group('Credentials for an existing Redis.', {
-    existingSecret: text('Name of the Secret that holds them; empty: none are needed.'),
-    usernameKey: text('Key in the Secret of the user name; not needed where only a password is set.'),
-    passwordKey: z.string().default('password').describe('Key in the Secret of the password.'),
+  auth: group('Credentials for an external Redis.', {
+    existingSecret: text('Secret with the credentials. Leave it empty if none are needed.'),
+    usernameKey: text('Secret key of the user name. Not needed for password-only authentication.'),
+    passwordKey: z.string().default('password').describe('Secret key of the password.'),
   }),
   tls: tls('Redis'),
   image: group(
-    'Image of the bundled Redis; any that has `redis-server` and `sleep` on its PATH.',
+    'Image of the bundled Redis. It needs `redis-server` and `sleep` on its PATH.',
     image('docker.io/library/redis', '7.2.16-alpine'),
   ),
-  persistence: group('A PVC for the bundled Redis. Quorate needs none: it fills an empty Redis again.', {
-    enabled: z.boolean().default(false).describe('Whether there is one. The volume must honour `fsGroup`.'),
-    size: z.string().default('1Gi').describe('Its size.'),
-    storageClass: text("Its storage class; empty: the cluster's default."),
+  persistence: group('Optional PVC for the bundled Redis. Quorate refills an empty Redis by itself.', {
+    enabled: z.boolean().default(false).describe('Creates the PVC. The volume must honour `fsGroup`.'),
+    size: z.string().default('1Gi').describe('PVC size.'),
+    storageClass: text('StorageClass name. If empty, the default StorageClass is used.'),
   }),
   resources: resources({ cpu: '50m', memory: '64Mi' }, { cpu: '1', memory: '256Mi' }),
 });

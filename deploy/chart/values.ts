@@ -7,28 +7,22 @@ import { nats, redis } from './server-values.ts';
  * `docs/reference/chart-values.md` are written from here by "npm run generate".
  */
 
-const autoscaling = group('More workers while tasks wait for one; needs the size `replicated`.', {
-  enabled: z.boolean().default(false).describe('Whether the number of workers follows the load.'),
+const autoscaling = group('Adds workers while tasks are queued. Requires the size `replicated`.', {
+  enabled: z.boolean().default(false).describe('Scales the workers with the load.'),
   kind: z
     .enum(['auto', 'keda', 'hpa'])
     .default('auto')
     .describe(
-      '`keda` scales by the tasks that wait in Redis, `hpa` by CPU, `auto` with KEDA where the cluster has it.',
+      '`keda` scales on the tasks waiting in Redis, `hpa` on CPU. `auto` uses KEDA if it is installed.',
     ),
-  minReplicas: z.int().min(1).default(2).describe('The fewest workers.'),
-  maxReplicas: z.int().min(1).default(10).describe('The most workers.'),
-  waitingTasksPerWorker: z
-    .int()
-    .min(1)
-    .default(20)
-    .describe('KEDA adds workers until no more tasks than this wait for each.'),
+  minReplicas: z.int().min(1).default(2).describe('Minimum number of workers.'),
+  maxReplicas: z.int().min(1).default(10).describe('Maximum number of workers.'),
+  waitingTasksPerWorker: z.int().min(1).default(20).describe('KEDA target: waiting tasks per worker.'),
   cpuPercent: z
     .int()
     .min(1)
     .default(70)
-    .describe(
-      'A HorizontalPodAutoscaler adds workers until each uses no more than this share of the CPU it requests.',
-    ),
+    .describe('HorizontalPodAutoscaler target: CPU usage as a percentage of the request.'),
 });
 
 const replicas = z.int().min(0).default(2);
@@ -38,63 +32,65 @@ export const values = z.strictObject({
     .enum(['auto', 'small', 'replicated'])
     .default('auto')
     .describe(
-      '`small`: one pod, in which one process is watcher, worker and observer, with the bundled NATS and Redis beside it. `replicated`: pods of their own for each, as `watcher`, `worker` and `observer` say. `auto`: `small`, unless you set their `replicas`, `resources` or `autoscaling`, or the release was installed before there were sizes. It can be changed at any time.',
+      '`small`: one pod, with watcher, worker and observer in one process, next to the bundled NATS and Redis. ' +
+        '`replicated`: separate pods, configured by `watcher`, `worker` and `observer`. `auto`: `small`, unless ' +
+        'you set their `replicas`, `resources` or `autoscaling`, or the release predates this value. You can ' +
+        'change it at any time.',
     ),
-  image: group("Quorate's image: the same for all services.", {
-    ...image('quorate', '', "Tag; empty: the version of the chart's application."),
+  image: group("Quorate's image, used by all services.", {
+    ...image('quorate', '', "Image tag. Defaults to the chart's appVersion."),
     pullSecrets: z
       .array(z.strictObject({ name: z.string() }))
       .default([])
-      .describe('Secrets of the registry, as `[{name: …}]`; the bundled NATS and Redis use them as well.'),
+      .describe('Image pull Secrets, as `[{name: …}]`. They also apply to the bundled NATS and Redis.'),
   }),
   kubeId: z
     .string()
     .regex(/^[a-z0-9][a-z0-9-]*$/)
     .default('local')
     .describe(
-      'Id of this Kubernetes cluster in events and records. Give each its own where several share NATS or Redis.',
+      'ID of this Kubernetes cluster in events and records. It must be unique among those that share NATS or Redis.',
     ),
   kubes: group(
-    'The Kubernetes clusters that are looked after: this one, and more of them (docs/operations/multi-cluster.md).',
+    'The managed Kubernetes clusters: this one and any others (docs/operations/multi-cluster.md).',
     {
       enabled: z
         .boolean()
         .default(false)
         .describe(
-          "Whether Secrets in the release's namespace register more; the services may then read the Secrets there.",
+          "Lets Secrets in the release's namespace register more Kubernetes clusters. The services can then read the " +
+            'Secrets in that namespace.',
         ),
       requestsPerSecond: z
         .number()
         .positive()
         .default(200)
         .describe(
-          'How many requests a second each service in each pod sends to the API of one cluster in the long run.',
+          'Sustained rate limit of each process for one Kubernetes API server, in requests per second.',
         ),
-      burst: z
-        .int()
-        .min(1)
-        .default(400)
-        .describe('How many of these requests may come at once after it was quiet.'),
+      burst: z.int().min(1).default(400).describe('Burst size of that rate limit.'),
     },
   ),
   namespaces: z
     .array(z.string().regex(/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/))
     .default([])
     .describe(
-      'Only clusters of these namespaces, which must exist, are looked after, and rights are given there only. Empty: clusters of every namespace.',
+      'Limits Quorate and its RBAC permissions to these namespaces, which must exist. If empty, all namespaces are managed.',
     ),
   clusterWide: z
     .enum(['all', 'annotated'])
     .default('all')
     .describe(
-      'Which clusters are looked after if `namespaces` is empty: `all`, or only those that are `annotated` for it. Releases for single namespaces leave these alone. docs/operations/install.md names the annotation.',
+      'Which clusters to manage if `namespaces` is empty: `all`, or only `annotated` ones. Namespaced releases ' +
+        'ignore annotated clusters. See docs/operations/install.md for the annotation.',
     ),
   channel: z
     .string()
     .regex(/^[a-z0-9][a-z0-9-]*$/)
     .default('main')
     .describe(
-      'Any other than `main` makes a second release, e.g. of the next version, for the clusters that name it in their label `quorate.io/channel` (docs/operations/upgrade.md).',
+      'A value other than `main` makes this a second release, e.g. of the next version. It manages the clusters ' +
+        'whose label `quorate.io/channel` has this value (docs/operations/upgrade.md).',
     ),
   engines: z
     .array(
@@ -106,72 +102,80 @@ export const values = z.strictObject({
     )
     .default([])
     .describe(
-      'Engines of your own that the image has, as `[{package: …, group: …, plural: …}]`: the package, and the resource that the services get rights for (docs/development/outside-engines.md).',
+      'Your own engines in the image, as `[{package: …, group: …, plural: …}]`: the package, and the resource ' +
+        'for which the services get RBAC permissions (docs/development/outside-engines.md).',
     ),
   logLevel: z
     .enum(['debug', 'info', 'warn', 'error'])
     .default('info')
-    .describe('How much the services log; `info` is quiet while all is well.'),
-  digestKey: group('The key by which secrets are told apart in events and records, which never hold them.', {
+    .describe('Log level. `info` is quiet while everything is healthy.'),
+  digestKey: group('Key for the digests that replace secret values in events and records.', {
     existingSecret: text(
-      'Name of a Secret that holds it. Empty: each process makes up its own, and a secret that stays the same looks changed from one process to the next.',
+      'Secret with the key. If empty, each process generates its own key, so an unchanged secret appears changed between processes.',
     ),
     key: z
       .string()
       .default('digest-key')
-      .describe('Key in that Secret; its value has 16 characters or more.'),
+      .describe('Key in that Secret. The value needs at least 16 characters.'),
   }),
-  operator: group('The one process of the size `small`.', {
+  operator: group('The single process of the size `small`.', {
     resources: resources({ cpu: '100m', memory: '160Mi' }, { cpu: '2', memory: '768Mi' }),
   }),
   standby: group(
-    'A second operator on another node, which takes over when the main pods fail (docs/operations/high-availability.md). It has the resources of `operator`, `nats` and `redis`.',
+    'A standby operator on another node, which takes over when the main pods fail ' +
+      '(docs/operations/high-availability.md). It uses the resource settings of `operator`, `nats` and `redis`.',
     {
       enabled: z
         .boolean()
         .default(true)
-        .describe('Whether to run it. The size `replicated` with a NATS and a Redis of yours has none.'),
+        .describe(
+          'Runs the standby. It is never installed for the size `replicated` with external NATS and Redis.',
+        ),
     },
   ),
-  watcher: group('Watcher: Kubernetes → events. Of the size `replicated`.', {
+  watcher: group('The watcher publishes Kubernetes changes as events. Size `replicated` only.', {
     replicas: replicas.describe(
-      'Pods. Two do the same work at once, and NATS keeps one copy: none waits for the other to fail.',
+      'Number of pods. All are active and NATS deduplicates their events, so there is no failover delay.',
     ),
     resources: resources({ cpu: '50m', memory: '160Mi' }, { cpu: '1', memory: '512Mi' }),
   }),
-  worker: group('Worker: events → tasks → changes. The size `small` heeds `concurrency` and `exec` alone.', {
-    replicas: replicas.describe('Pods, where autoscaling is off. Each takes tasks as it has hands free.'),
-    concurrency: z
-      .int()
-      .min(1)
-      .max(1000)
-      .default(20)
-      .describe('How many database clusters one worker looks after at once.'),
+  worker: group('The worker reconciles clusters. The size `small` uses only `concurrency` and `exec`.', {
+    replicas: replicas.describe(
+      'Number of pods, if autoscaling is off. Each takes tasks as it has capacity.',
+    ),
+    concurrency: z.int().min(1).max(1000).default(20).describe('Maximum concurrent reconciles per worker.'),
     exec: z
       .boolean()
       .default(false)
       .describe(
-        'Whether workers may run commands in pods, as a resource with `role` or `leave` asks for. Usage then measures how full claims are. Who may do that can read all that a pod can.',
+        'Grants workers `pods/exec`, which resources with `role` or `leave` need. It also enables measuring PVC ' +
+          'usage. This permission gives access to everything that a pod can read.',
       ),
     autoscaling,
     resources: resources({ cpu: '100m', memory: '160Mi' }, { cpu: '2', memory: '512Mi' }),
   }),
-  observer: group('Observer: records → status and Kubernetes Events. Of the size `replicated`.', {
-    replicas: replicas.describe('Pods. They share the records between them, whatever their number.'),
-    resources: resources({ cpu: '50m', memory: '160Mi' }, { cpu: '1', memory: '512Mi' }),
-  }),
-  console: group(
-    'The console as a service, for all who have a token of Kubernetes (docs/operations/console.md).',
+  observer: group(
+    'The observer writes status and Kubernetes Events from decision records. Size `replicated` only.',
     {
-      enabled: z.boolean().default(false).describe('Whether to run it. Only then it has any rights.'),
+      replicas: replicas.describe('Number of pods. Any number of them can share the decision records.'),
+      resources: resources({ cpu: '50m', memory: '160Mi' }, { cpu: '1', memory: '512Mi' }),
+    },
+  ),
+  console: group(
+    'The console as an in-cluster service. Users sign in with a Kubernetes token (docs/operations/console.md).',
+    {
+      enabled: z
+        .boolean()
+        .default(false)
+        .describe('Runs the console. It gets RBAC permissions only if enabled.'),
       allowApply: z
         .boolean()
         .default(false)
-        .describe('Whether users may apply edits, with their own rights.'),
+        .describe('Lets users apply edits, with their own RBAC permissions.'),
       fromNamespaces: z
         .array(z.string())
         .default([])
-        .describe('Whose pods may reach it, e.g. those of an ingress controller.'),
+        .describe('Namespaces whose pods can reach the console, e.g. that of an ingress controller.'),
       resources: resources({ cpu: '50m', memory: '192Mi' }, { cpu: '1', memory: '512Mi' }),
     },
   ),
@@ -181,68 +185,70 @@ export const values = z.strictObject({
     install: z
       .boolean()
       .default(true)
-      .describe(
-        'Whether they are part of this release. They stay, with all clusters, when it is uninstalled.',
-      ),
+      .describe('Installs the CRDs with this release. Uninstalling keeps them and all clusters.'),
   }),
   podDisruptionBudgets: group(
-    'Budgets of the services of the size `replicated`: draining a node takes one pod of a service at a time.',
+    'PodDisruptionBudgets for the size `replicated`. A node drain evicts one pod per service at a time.',
     {
-      enabled: z.boolean().default(true).describe('Whether to make them.'),
+      enabled: z.boolean().default(true).describe('Creates the PodDisruptionBudgets.'),
     },
   ),
-  networkPolicies: group('Who may talk to whom; where the network plugin enforces NetworkPolicies.', {
-    enabled: z.boolean().default(true).describe('Whether to make them: all else is denied, in and out.'),
+  networkPolicies: group('NetworkPolicies. They take effect only if the network plugin enforces them.', {
+    enabled: z
+      .boolean()
+      .default(true)
+      .describe('Creates the NetworkPolicies. They deny all other ingress and egress.'),
     apiServerPorts: z
       .array(z.int().min(1).max(65_535))
       .default([443, 6443])
-      .describe('Ports of the Kubernetes API, as its service names it and as it listens.'),
+      .describe('Ports of the Kubernetes API server: its Service port and its target port.'),
   }),
-  usage: group('What clusters ask for and use (docs/operations/usage.md).', {
-    everyMinutes: z.int().min(0).max(60).default(15).describe('How often a sample is taken; 0: never.'),
+  usage: group("Sampling of the clusters' resource requests and usage (docs/operations/usage.md).", {
+    everyMinutes: z
+      .int()
+      .min(0)
+      .max(60)
+      .default(15)
+      .describe('Sampling interval in minutes. 0 disables sampling.'),
   }),
   serviceMonitor: group('Metrics for the Prometheus operator.', {
-    enabled: z
-      .boolean()
-      .default(false)
-      .describe('Whether to make a ServiceMonitor; its kind must be installed.'),
-    interval: z.string().default('30s').describe('How often to scrape.'),
+    enabled: z.boolean().default(false).describe('Creates a ServiceMonitor. Its CRD must be installed.'),
+    interval: z.string().default('30s').describe('Scrape interval.'),
     labels: z
       .record(z.string(), z.string())
       .default({})
       .describe('Labels by which your Prometheus selects ServiceMonitors.'),
   }),
-  tracing: group('Traces for OpenTelemetry: what became of a change, from service to service.', {
+  tracing: group('OpenTelemetry traces, which follow a change across the services.', {
     endpoint: url(
       /^(https?:\/\/[^@,\s]+)?$/,
-      'URL of a collector that takes OTLP over HTTP, e.g. `http://collector.monitoring:4318`. Empty: no traces.',
+      'URL of an OTLP/HTTP collector, e.g. `http://collector.monitoring:4318`. If empty, tracing is off.',
     ),
-    share: z.number().min(0).max(1).default(1).describe('How many of the traces are kept, from 0 to 1.'),
-    existingSecret: text(
-      'Name of a Secret with headers that the collector asks for; empty: it asks for none.',
-    ),
+    share: z.number().min(0).max(1).default(1).describe('Fraction of traces to sample, from 0 to 1.'),
+    existingSecret: text('Secret with HTTP headers for the collector. Leave it empty if none are needed.'),
     headersKey: z
       .string()
       .default('headers')
-      .describe('Key in that Secret; its value is `name=value`, with commas between.'),
+      .describe('Key in that Secret. The value is a comma-separated list of `name=value`.'),
   }),
   runAsUser: z
     .union([z.int().min(1), z.null()])
     .default(65_532)
-    .describe('User and group of all containers. `null` on OpenShift, which chooses them itself.'),
+    .describe('User and group ID of all containers. Set it to `null` on OpenShift, which assigns them.'),
   priorityClassName: text(
-    'Priority class of all pods, e.g. `system-cluster-critical`: databases heal only while Quorate runs. Empty: that of the namespace.',
+    'PriorityClass of all pods, e.g. `system-cluster-critical`. Databases are repaired only while Quorate ' +
+      'runs. If empty, the default priority applies.',
   ),
   nodeSelector: z
     .record(z.string(), z.string())
     .default({})
-    .describe('Only nodes with these labels run pods of this release.'),
+    .describe('Node selector for all pods of this release.'),
   tolerations: z
     .array(z.record(z.string(), z.unknown()))
     .default([])
-    .describe('Taints that pods of this release tolerate, as in a pod.'),
+    .describe('Tolerations for all pods of this release.'),
   global: z
     .record(z.string(), z.unknown())
     .optional()
-    .describe('Not used; Helm puts it here where this chart is part of another.'),
+    .describe('Unused. Helm sets it when this chart is a subchart.'),
 });

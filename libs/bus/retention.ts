@@ -9,7 +9,7 @@ const hours = (stream: StreamName, what: string) =>
     .number()
     .min(1)
     .default(defaultLimits[stream].maxAgeMs / hourMs)
-    .describe(`How long ${what} are kept, in hours. The same for all services.`);
+    .describe(`Retention of ${what}, in hours. Set the same value on all services.`);
 
 const mebibytes = (stream: StreamName, what: string) =>
   z.coerce
@@ -18,7 +18,8 @@ const mebibytes = (stream: StreamName, what: string) =>
     .min(1)
     .default(defaultLimits[stream].maxBytes / mebibyte)
     .describe(
-      `How much of ${what} is kept, in MiB, the oldest going first; NATS reserves that much disk. The same for all services.`,
+      `Size limit for ${what}, in MiB. The oldest are deleted first. NATS reserves this much disk. Set the same ` +
+        'value on all services.',
     );
 
 /** How far back the streams go, by age and by size, whichever comes first. */

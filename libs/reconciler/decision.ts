@@ -5,206 +5,206 @@ import { QuorateError } from '../errors/catalogue.ts';
 import { type Blocked, blockedSchema } from './blocked.ts';
 
 /**
- * The decision record: a published format. docs/reference/decision-record.md and deploy/schemas/decision.schema.json are
- * generated from here. Once a version is released, a new field is optional, and any other change is a new format.
+ * The decision record is a published format. docs/reference/decision-record.md and deploy/schemas/decision.schema.json
+ * are generated from it. After a release, new fields must be optional, and any other change needs a new format.
  */
 export const decisionFormat = 1;
 
 const condition = z.object({
   type: z.string().describe('The type of the condition, e.g. `Available`.'),
-  status: z.enum(['True', 'False', 'Unknown']).describe('Whether it holds.'),
-  reason: z.string().describe('The situation in one word.'),
-  message: z.string().describe('The situation in one sentence.'),
+  status: z.enum(['True', 'False', 'Unknown']).describe('Status of the condition.'),
+  reason: z.string().describe('Machine-readable reason for the status.'),
+  message: z.string().describe('Human-readable explanation.'),
 });
 
 const subject = z
   .string()
   .optional()
-  .describe('The name of the member or object that it is about; absent where that is the custom resource.');
+  .describe('Name of the member or object that the step acts on. Absent for the custom resource itself.');
 
 const plannedStep = z.object({
-  step: z.string().describe("A name in the engine's table of steps, e.g. `createPod`."),
+  step: z.string().describe("Name in the engine's step table, e.g. `createPod`."),
   subject,
-  why: z.string().describe('What is done to what, and why, for people.'),
-  args: z.unknown().describe('What the step was given, with secrets hidden.'),
+  why: z.string().describe('Human-readable description of the action and its reason.'),
+  args: z.unknown().describe('Arguments of the step, with secrets redacted.'),
   disruptive: z
     .literal(true)
     .optional()
-    .describe('It takes a member, a vote or data away; at most one such step is in a plan.'),
-  independent: z.literal(true).optional().describe('What comes after it is done also where it fails.'),
+    .describe('The step removes a member, a vote or data. A plan has at most one such step.'),
+  independent: z.literal(true).optional().describe('Later steps run even if this one fails.'),
 });
 
 const plan = z.object({
-  reason: z.string().describe('The situation that the facts were classified as, e.g. `QuorumLost`.'),
-  message: z.string().describe('The same in one sentence, with names and numbers.'),
+  reason: z.string().describe('The situation that matched the facts, e.g. `QuorumLost`.'),
+  message: z.string().describe('The situation as one sentence, with names and numbers.'),
   about: z
     .array(z.string())
     .optional()
-    .describe('The names of members and objects that it is about, beside the subjects of the steps.'),
-  steps: z.array(plannedStep).describe('What is to be done, in order.'),
+    .describe('Names of affected members and objects, in addition to the subjects of the steps.'),
+  steps: z.array(plannedStep).describe('The steps to run, in order.'),
   status: z
     .looseObject({
-      conditions: z
-        .array(condition)
-        .describe('The conditions, without their times, which the observer keeps.'),
+      conditions: z.array(condition).describe('The conditions, without timestamps. The observer adds those.'),
     })
     .optional()
     .describe(
-      "The status that follows for the custom resource; more fields are the engine's. Absent where there is no resource to write it to.",
+      'Resulting status of the custom resource. The engine can add fields. Absent if the resource does not exist.',
     ),
-  dueAtMs: z
-    .number()
-    .optional()
-    .describe('When something is to be done because of the time alone, in milliseconds since 1970.'),
+  dueAtMs: z.number().optional().describe('When the next time-based action is due, in Unix milliseconds.'),
   requeueAfterMs: z
     .number()
     .optional()
     .describe(
-      'A pass, or for a cluster at rest a look, is due after this long, in milliseconds, if no event comes first.',
+      'Delay until the next reconcile, or health poll for an idle cluster, in milliseconds. An event can trigger one earlier.',
     ),
-  blocked: blockedSchema.optional().describe('Why the plan does not go on.'),
+  blocked: blockedSchema.optional().describe('Why the plan cannot proceed.'),
 });
 
 const stepRecord = z.object({
-  step: z.string().describe('Its name, as in the plan.'),
+  step: z.string().describe('Step name, as in the plan.'),
   subject,
   why: z.string().describe('As in the plan.'),
   outcome: z
     .enum(['done', 'nothing', 'moved', 'failed', 'skipped'])
     .describe(
-      '`done`; `nothing` was left to do; the world had `moved` since the facts were gathered; it `failed`; or it was `skipped`, because one before it moved or failed.',
+      '`done`; `nothing`: there was nothing left to do; `moved`: a precondition no longer held; `failed`; ' +
+        '`skipped`: an earlier step moved or failed.',
     ),
-  detail: z.string().optional().describe('What it found or did, or why it failed.'),
+  detail: z.string().optional().describe('What the step found or did, or why it failed.'),
   object: z
     .object({
-      kind: z.string().describe('Its kind, e.g. `Pod`.'),
-      name: z.string().describe('Its name.'),
-      uid: z.string().describe('Its uid, by which it is told from others of its name.'),
+      kind: z.string().describe('Object kind, e.g. `Pod`.'),
+      name: z.string().describe('Object name.'),
+      uid: z.string().describe('Object UID.'),
     })
     .optional()
-    .describe('The object of Kubernetes that it made, changed or deleted, where it did.'),
-  durationMs: z.number().describe('How long it took, in milliseconds.'),
+    .describe('The Kubernetes object that the step created, changed or deleted, if any.'),
+  durationMs: z.number().describe('Duration in milliseconds.'),
 });
 
 const approval = z.object({
   state: z
     .enum(['accepted', 'held'])
     .describe(
-      '`accepted`: the spec was recorded as accepted, and the next pass acts on it. `held`: `spec` is the accepted one; if there is none, no step of the plan ran.',
+      '`accepted`: the spec was recorded as accepted, and the next reconcile acts on it. `held`: `spec` is the ' +
+        'last accepted spec. If there is none, no step of the plan ran.',
     ),
   reason: z
     .string()
     .optional()
     .describe('Why the edited spec is refused, e.g. `InvalidSpec`. Absent if it awaits approval.'),
   hash: z.string().optional().describe('The hash of the plan for the edited spec.'),
-  blocked: blockedSchema.optional().describe('Why the edited spec waits.'),
+  blocked: blockedSchema.optional().describe('Why the edited spec is not applied yet.'),
 });
 
 export type Approval = z.infer<typeof approval>;
 
 export const decisionSchema = z
   .object({
-    format: z.literal(decisionFormat).describe('The format of this record.'),
-    id: z.string().describe('Names the pass; unique.'),
-    kube: z.string().describe('The id of the Kubernetes cluster under management.'),
+    format: z.literal(decisionFormat).describe('Format version of this record.'),
+    id: z.string().describe('Unique ID of the reconcile.'),
+    kube: z.string().describe('ID of the managed Kubernetes cluster.'),
     key: z.string().describe('The database cluster: `<engine>/<namespace>/<name>`.'),
     engine: z
       .object({
-        name: z.string().describe('Its name, with which every key begins.'),
-        version: z.number().describe('The version of its rules.'),
+        name: z.string().describe('Engine name, the first part of every key.'),
+        version: z.number().describe("Version of the engine's rules."),
       })
-      .describe('The engine that decided.'),
-    worker: z.string().describe('The instance of the worker that ran the pass.'),
+      .describe('The engine that made the decision.'),
+    worker: z.string().describe('The worker instance that ran the reconcile.'),
     sequence: z
       .int()
       .min(1)
       .optional()
       .describe(
-        'Counts the records of this worker process about this cluster, from 1: a gap is a record that was lost.',
+        'Sequence number per worker process and cluster, starting at 1. A gap means that a record was lost.',
       ),
     wokenBy: z
       .array(z.string())
       .describe(
-        'The ids of the events that woke the pass, newest last. None, if the pass before had asked for this one. `resync/…`: every cluster was woken, after the queue had lost what was due. `record/…`: a record was stored late, maybe after those of later passes. `look/…`: these members no longer answered as they had.',
+        'IDs of the events that triggered the reconcile, newest last. Empty if the previous reconcile requeued it. ' +
+          '`resync/…`: all clusters were requeued after the queue lost its tasks. `record/…`: a record was stored ' +
+          'late, possibly after newer ones. `look/…`: a health poll found a change on these members.',
       ),
     failures: z
       .int()
       .min(1)
       .optional()
-      .describe('How many passes before this one ended with an error, one after the other; absent for none.'),
-    traceId: z.string().describe('The trace of the newest of these events, as W3C Trace Context has it.'),
+      .describe('Number of consecutive failed reconciles before this one. Absent if 0.'),
+    traceId: z.string().describe('W3C Trace Context trace ID of the newest of these events.'),
     spanId: z
       .string()
       .optional()
-      .describe('The span of the pass in that trace; absent where nobody keeps the trace.'),
-    time: z.string().describe('When the pass began, ISO 8601 in UTC.'),
+      .describe('Span ID of the reconcile in that trace. Absent if the trace is not sampled.'),
+    time: z.string().describe('Start time of the reconcile, ISO 8601 in UTC.'),
     resource: z
       .object({
-        uid: z.string().describe('Its uid: a successor of the same name is another resource.'),
-        generation: z.number().describe('Its generation.'),
-        resourceVersion: z.string().describe('Its version.'),
-        deleting: z.literal(true).optional().describe('It was being deleted.'),
+        uid: z.string().describe('UID of the resource. A recreated resource has a new one.'),
+        generation: z.number().describe('metadata.generation of the resource.'),
+        resourceVersion: z.string().describe('metadata.resourceVersion of the resource.'),
+        deleting: z.literal(true).optional().describe('The resource was being deleted.'),
         leftAlone: z
           .string()
           .optional()
-          .describe('Why it is left to another operator; nothing was observed or done then.'),
+          .describe('Why the resource is left to another operator. If set, nothing was observed or done.'),
         handOver: z
           .record(z.string(), z.string().nullable())
           .optional()
           .describe(
-            'The annotations by which it goes from one release of Quorate to another; only these were written.',
+            'Annotations that move the resource between Quorate releases. If set, nothing else was written.',
           ),
       })
       .optional()
-      .describe('The custom resource as the pass read it; absent where there is none.'),
+      .describe('The custom resource as the reconcile read it. Absent if it does not exist.'),
     spec: z
       .unknown()
       .describe(
-        'The spec that was planned for, with its defaults and with secrets hidden. Where the schema refuses it, it is as it stands in the resource. `null`, if there is no resource.',
+        'The spec used for planning, with defaults applied and secrets redacted. A spec that fails validation ' +
+          'appears as written. `null` if the resource does not exist.',
       ),
-    facts: z.unknown().describe('What the pass saw, with secrets hidden: the same plan follows from it.'),
+    facts: z
+      .unknown()
+      .describe('What the reconcile observed, with secrets redacted. Replaying it yields the same plan.'),
     cut: z
       .literal(true)
       .optional()
-      .describe('It was larger than the bus takes, so spec and facts are `null`. It cannot be replayed.'),
-    nowMs: z.number().describe('The time that the plan was given, in milliseconds since 1970.'),
-    plan: plan.optional().describe('What was decided; absent where the pass ended before.'),
-    approval: approval.optional().describe('What became of an edit that needs approval, or is refused.'),
+      .describe(
+        "The record exceeded the bus's message size limit, so spec and facts are `null`. It cannot be replayed.",
+      ),
+    nowMs: z.number().describe('The time passed to the planner, in Unix milliseconds.'),
+    plan: plan.optional().describe('The plan. Absent if the reconcile ended before planning.'),
+    approval: approval.optional().describe('Outcome of an edit that needs approval or is refused.'),
     repeats: z
       .object({
-        count: z.number().describe('How many.'),
-        since: z.string().describe('When the first began.'),
-        until: z.string().describe('When the last began.'),
+        count: z.number().describe('Number of repeats.'),
+        since: z.string().describe('Start time of the first repeat.'),
+        until: z.string().describe('Start time of the last repeat.'),
       })
       .optional()
-      .describe('Later passes that found and decided the same. Only in recordings of the first release.'),
-    steps: z.array(stepRecord).describe('What came of the steps of the plan, in order.'),
+      .describe('Later reconciles with the same facts and plan. Only in recordings of the first release.'),
+    steps: z.array(stepRecord).describe("Results of the plan's steps, in order."),
     error: z
       .object({
-        code: z.string().describe('Its code in the catalogue of errors.'),
+        code: z.string().describe('Code from the error catalogue.'),
         message: z.string().describe('What happened.'),
-        retryable: z
-          .boolean()
-          .describe('Whether the same may succeed later without anybody changing anything.'),
-        help: z.string().optional().describe('What to do about it, where the error is that of a database.'),
+        retryable: z.boolean().describe('Whether a retry can succeed without intervention.'),
+        help: z.string().optional().describe('Suggested remedy, for database-specific errors.'),
       })
       .optional()
-      .describe('Why the pass ended early: what could not be read or planned, or which step failed.'),
+      .describe('Why the reconcile ended early: what could not be read or planned, or which step failed.'),
     nothingNew: z
       .literal(true)
       .optional()
-      .describe(
-        'The pass did nothing, and planned the status that the resource had. The observer leaves it out.',
-      ),
+      .describe('The reconcile did nothing and left the status unchanged. The observer skips this record.'),
     durationMs: z
       .object({
         observe: z.number().describe('Gathering the facts.'),
-        plan: z.number().describe('Deciding.'),
+        plan: z.number().describe('Planning.'),
         act: z.number().describe('Running the steps.'),
       })
-      .describe('How long each part of the pass took, in milliseconds.'),
+      .describe('Duration of each phase of the reconcile, in milliseconds.'),
   })
-  .describe('The record of one pass: everything needed to say what was done and why, and to replay it.');
+  .describe('The record of one reconcile: everything needed to explain and replay it.');
 
 export type Decision = z.infer<typeof decisionSchema>;
 
@@ -212,10 +212,9 @@ export type Decision = z.infer<typeof decisionSchema>;
 export const blockedBy = ({ plan, approval }: Pick<Decision, 'plan' | 'approval'>): Blocked | undefined =>
   plan?.blocked ?? approval?.blocked;
 
-/** After so many failures in a row, which take some 10 s, nobody should have to read a log to hear of them. */
+/** After this many consecutive failures (about 10 s), they are reported outside the log. */
 const lastingFailures = 6;
 
-/** It has failed as those before it. */
 export const failsLastingly = ({ error, failures = 0 }: Decision): boolean =>
   error !== undefined && failures >= lastingFailures;
 export type StepRecord = z.infer<typeof stepRecord>;

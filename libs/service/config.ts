@@ -30,41 +30,38 @@ export const natsSettings = z.object({
   NATS_URL: urls('nats:', 'tls:')
     .default('nats://127.0.0.1:4222')
     .describe(
-      'URLs of the NATS servers, separated by commas. With `tls://`, or with `NATS_CA` or `NATS_CERT`, the connection is encrypted or not made.',
+      'Comma-separated URLs of the NATS servers. With `tls://`, `NATS_CA` or `NATS_CERT`, TLS is required.',
     ),
   NATS_STREAM_PREFIX: z
     .string()
     .regex(/^[\w-]*$/)
     .optional()
     .describe(
-      'Goes before the names of the streams `EVENTS`, `DECISIONS` and `DEAD`, e.g. `QUORATE_`. The same for all services.',
+      'Prefix for the stream names `EVENTS`, `DECISIONS` and `DEAD`, e.g. `QUORATE_`. Set the same value on all services.',
     ),
-  NATS_USER: z.string().optional().describe('Name of the user.'),
+  NATS_USER: z.string().optional().describe('User name.'),
   NATS_PASSWORD: z.string().optional().describe('Password of the user. Secret.'),
   NATS_TOKEN: z.string().optional().describe('Token, instead of user and password. Secret.'),
-  NATS_CREDS: file('Path of a credentials file (JWT and seed), as `nsc generate creds` writes it.'),
+  NATS_CREDS: file('Path of a credentials file (JWT and seed) from `nsc generate creds`.'),
   NATS_CA: file(
-    'Path of the certificates (PEM) of who may vouch for the server; by default, those that Node knows.',
+    'Path of the CA bundle (PEM) that verifies the server. Defaults to the CAs that Node.js trusts.',
   ),
-  NATS_CERT: file('Path of the certificate (PEM) that this client shows to the server.'),
-  NATS_KEY: file('Path of the private key (PEM) of that certificate.'),
+  NATS_CERT: file('Path of the client certificate (PEM).'),
+  NATS_KEY: file("Path of the client certificate's private key (PEM)."),
 });
 
 /** How to reach Redis. */
 export const redisSettings = z.object({
   REDIS_URL: urls('redis:', 'rediss:')
     .default('redis://127.0.0.1:6379')
-    .describe('URL of the Redis server; with `rediss://` the connection is encrypted.'),
-  REDIS_USERNAME: z
-    .string()
-    .optional()
-    .describe('Name of the user; not needed where only a password is set.'),
+    .describe('URL of the Redis server. `rediss://` enables TLS.'),
+  REDIS_USERNAME: z.string().optional().describe('User name. Not needed for password-only authentication.'),
   REDIS_PASSWORD: z.string().optional().describe('Password. Secret.'),
   REDIS_CA: file(
-    'Path of the certificates (PEM) of who may vouch for the server; by default, those that Node knows.',
+    'Path of the CA bundle (PEM) that verifies the server. Defaults to the CAs that Node.js trusts.',
   ),
-  REDIS_CERT: file('Path of the certificate (PEM) that this client shows to the server.'),
-  REDIS_KEY: file('Path of the private key (PEM) of that certificate.'),
+  REDIS_CERT: file('Path of the client certificate (PEM).'),
+  REDIS_KEY: file("Path of the client certificate's private key (PEM)."),
 });
 
 /** What the id of a kube may be: a part of subjects, of names of queues and of labels. */
@@ -76,47 +73,38 @@ export const settings = z.object({
     .string()
     .regex(kubeIdPattern, 'use lower-case letters, digits and dashes')
     .default('local')
-    .describe(
-      'Id of the Kubernetes cluster that the services work in, as it appears in subjects and records.',
-    ),
+    .describe('ID of the Kubernetes cluster that the services run in, as used in NATS subjects and records.'),
   QUORATE_KUBES_NAMESPACE: z
     .string()
     .optional()
     .describe(
-      'The namespace whose Secrets with the label `quorate.io/kube` register more Kubernetes clusters (docs/operations/multi-cluster.md); without it there are no others.',
+      'Namespace in which Secrets labelled `quorate.io/kube` register more Kubernetes clusters ' +
+        '(docs/operations/multi-cluster.md). If unset, there are no others.',
     ),
   QUORATE_KUBE_REQUESTS_PER_SECOND: z.coerce
     .number()
     .positive()
     .default(200)
-    .describe(
-      'How many requests a second each process sends to the API of one Kubernetes cluster in the long run.',
-    ),
-  QUORATE_KUBE_BURST: z.coerce
-    .number()
-    .int()
-    .min(1)
-    .default(400)
-    .describe('How many of these requests may come at once after it was quiet.'),
+    .describe('Sustained rate limit of each process for one Kubernetes API server, in requests per second.'),
+  QUORATE_KUBE_BURST: z.coerce.number().int().min(1).default(400).describe('Burst size of that rate limit.'),
   QUORATE_NAMESPACES: z
     .string()
     .regex(/^[a-z0-9-]+(\s*,\s*[a-z0-9-]+)*$/, 'use names of namespaces with commas between')
     .transform((text) => [...new Set(text.split(',').map((name) => name.trim()))].sort())
     .optional()
-    .describe(
-      'Only clusters of these namespaces are looked after, separated by commas; without it, those of every namespace.',
-    ),
+    .describe('Comma-separated namespaces to manage. If unset, all namespaces are managed.'),
   QUORATE_ENGINES: z
     .string()
     .optional()
     .describe(
-      'Packages or files with more engines, separated by commas (docs/development/outside-engines.md). The same for all services and the command line.',
+      'Comma-separated packages or files with additional engines (docs/development/outside-engines.md). Set the ' +
+        'same value on all services and the CLI.',
     ),
   QUORATE_INSTANCE: z
     .string()
     // In a container the process has number 1, and the host's name is the pod's.
     .default(process.pid === 1 ? hostname() : `${hostname()}-${process.pid}`)
-    .describe('Names this process in records and in the list of NATS connections.'),
+    .describe('Name of this process in records and in the list of NATS connections.'),
   QUORATE_HTTP_PORT: z.coerce
     .number()
     .int()
@@ -124,7 +112,7 @@ export const settings = z.object({
     .max(65_535)
     .optional()
     .describe(
-      'Port for `/livez`, `/readyz` and `/metrics`; 0 takes a free one and logs it. Without it there is none.',
+      'Port for `/livez`, `/readyz` and `/metrics`. 0 picks a free port and logs it. If unset, they are not served.',
     ),
   ...natsSettings.shape,
   ...traceSettings.shape,

@@ -8,7 +8,8 @@ export const digestSettings = z.object({
     .min(16, 'use at least 16 characters')
     .optional()
     .describe(
-      'Keys the digests that stand for secrets in events and records, so that those of different processes can be compared; without it, every process takes a random one. Secret.',
+      'Key for the digests that replace secret values in events and records. A shared key makes digests ' +
+        'comparable across processes. If unset, each process uses a random key. Secret.',
     ),
 });
 

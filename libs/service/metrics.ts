@@ -10,7 +10,7 @@ export function createMetrics(service: string): Registry {
   sampleEventLoopLag(registry);
   new Gauge({
     name: 'quorate_build_info',
-    help: 'Always 1; says which service in which version runs on which Node',
+    help: 'Always 1. The labels give the service, its version and the Node.js version',
     labelNames: ['service', 'version', 'node'],
     registers: [registry],
   }).set({ service, version, node: process.version }, 1);
@@ -21,7 +21,7 @@ export function createMetrics(service: string): Registry {
 export function countDeadLetters(registry: Registry, count: () => number): void {
   toldBy(registry, count, {
     name: 'quorate_dead_letters_total',
-    help: 'Messages that could not be used and were put aside in the stream DEAD',
+    help: 'Unusable messages moved to the stream DEAD',
   });
 }
 
@@ -29,7 +29,7 @@ export function countDeadLetters(registry: Registry, count: () => number): void 
 export function countRedeliveries(registry: Registry, count: () => number): void {
   toldBy(registry, count, {
     name: 'quorate_redeliveries_total',
-    help: 'Messages that NATS gave out again, events to a worker or decision records to the observer, because nobody had acknowledged them',
+    help: 'Unacknowledged messages that NATS redelivered: events to a worker, or decision records to the observer',
   });
 }
 
@@ -66,7 +66,7 @@ export function tellKubes(
   if (registry.getSingleMetric(name)) return;
   new Gauge({
     name,
-    help: 'Whether the API of a kube answers and takes our credentials, 1 or 0; of each kube that is looked after',
+    help: "1 if the API server of a managed Kubernetes cluster responds and accepts Quorate's credentials, otherwise 0",
     labelNames: ['kube'],
     registers: [registry],
     async collect() {

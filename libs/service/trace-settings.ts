@@ -12,29 +12,30 @@ export const traceSettings = z.object({
   OTEL_EXPORTER_OTLP_ENDPOINT: url
     .optional()
     .describe(
-      'URL of an OpenTelemetry collector that takes OTLP over HTTP as JSON, e.g. `http://collector:4318`. Traces are kept only where this or one of the next two is set.',
+      'URL of an OpenTelemetry collector that accepts OTLP/HTTP with JSON, e.g. `http://collector:4318`. Tracing ' +
+        'is off unless this or one of the next two settings is set.',
     ),
   OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: url
     .optional()
     .describe(
-      'The same for traces alone, with its path, e.g. `https://collector.example/v1/traces`; goes before the other.',
+      'Full URL for traces only, e.g. `https://collector.example/v1/traces`. Overrides the general endpoint.',
     ),
   OTEL_TRACES_EXPORTER: z
     .enum(['otlp', 'none'])
     .optional()
     .describe(
-      '`none`: no traces, whatever else is set. `otlp`: traces, without an endpoint to `http://localhost:4318`.',
+      '`none` disables tracing, regardless of other settings. `otlp` enables it, by default to `http://localhost:4318`.',
     ),
   OTEL_EXPORTER_OTLP_HEADERS: z
     .string()
     .optional()
-    .describe('Headers that the collector asks for, as `name=value` with commas between. Secret.'),
+    .describe('HTTP headers for the collector, as a comma-separated list of `name=value`. Secret.'),
   OTEL_TRACES_SAMPLER_ARG: z.coerce
     .number()
     .min(0)
     .max(1)
     .default(1)
-    .describe('How many of the traces are kept, from 0 to 1. Each is kept by all services, or by none.'),
+    .describe('Fraction of traces to sample, from 0 to 1. All services sample the same traces.'),
 });
 
 export type TraceSettings = z.infer<typeof traceSettings>;

@@ -32,10 +32,10 @@ export function addKubectlFlags(program: Command, isPlugin: boolean): void {
       .option('--context <name>', 'the context of the kubeconfig')
       .option(
         '--quorate-namespace <namespace>',
-        'where Quorate is installed (default: QUORATE_NAMESPACE, or that of its Helm release)',
+        'namespace of the Quorate installation (default: QUORATE_NAMESPACE, or that of its Helm release)',
       );
     if (listing.includes(command.name()) || has(command, '--all'))
-      command.option('-A, --all-namespaces', 'the clusters of all namespaces');
+      command.option('-A, --all-namespaces', 'include clusters in all namespaces');
     if (has(command, '--json'))
       command.addOption(new Option('-o, --output <format>', 'the same as --json').choices(['json']));
     command.hook('preAction', () => apply(command, isPlugin));

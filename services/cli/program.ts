@@ -24,9 +24,9 @@ import { printable } from './show/screen.ts';
 /** `isPlugin`: it was started as `kubectl quorate`. */
 export function createProgram(isPlugin = false): Command {
   const program = new Command(isPlugin ? 'kubectl quorate' : 'quorate')
-    .description('Runs stateful applications on Kubernetes, and can always say what it did and why.')
+    .description('Runs stateful applications on Kubernetes, and records what it did and why.')
     .version(version)
-    .helpCommand('help [command]', 'explain a command')
+    .helpCommand('help [command]', 'show help for a command')
     .showHelpAfterError('(--help explains the options)')
     .addHelpText(
       'after',

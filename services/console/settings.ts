@@ -8,9 +8,9 @@ export const consoleSettings = settings.extend({
     .min(0)
     .max(65_535)
     .default(8081)
-    .describe('Port of the page; 0 takes a free one and logs it.'),
+    .describe('HTTP port of the console. 0 picks a free port and logs it.'),
   QUORATE_CONSOLE_APPLY: z
     .enum(['true', 'false'])
     .default('false')
-    .describe('Whether users may apply edits, as far as Kubernetes gives them the right.'),
+    .describe('Lets users apply edits, within their RBAC permissions.'),
 });

@@ -12,7 +12,7 @@ export function countingKubes(
   countRedeliveries(registry, bus.redeliveredCount);
   const writes = new Counter({
     name: 'quorate_status_writes_total',
-    help: 'Statuses written to custom resources, by kube; a decision that changes nothing writes none',
+    help: 'Status updates of custom resources, by kube. A decision that changes nothing causes no update',
     labelNames: ['kube'],
     registers: [registry],
   });

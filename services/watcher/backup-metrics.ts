@@ -32,7 +32,7 @@ export function backupMetrics(registry: Registry) {
   ) =>
     new Gauge({
       name: `quorate_${of}_${name}`,
-      help: `${what}, by kube, cluster_namespace, engine and cluster; the same from every watcher`,
+      help: `${what}, by kube, cluster_namespace, engine and cluster. Every watcher reports the same value`,
       labelNames: ['kube', 'cluster_namespace', 'engine', 'cluster'],
       registers: [registry],
       collect() {
@@ -43,24 +43,24 @@ export function backupMetrics(registry: Registry) {
         }
       },
     });
-  gauge('backup', 'failed', 'Whether the latest backup of a cluster has failed, 1 or 0', failed);
+  gauge('backup', 'failed', 'Whether the latest backup failed (1 or 0)', failed);
   gauge(
     'backup',
     'success_timestamp_seconds',
-    'When the last complete backup of a cluster ended',
+    'Completion time of the last successful backup',
     successSeconds,
   );
-  gauge('drill', 'failed', 'Whether the latest drill of a cluster has failed, 1 or 0', failed);
+  gauge('drill', 'failed', 'Whether the latest drill (restore test) failed (1 or 0)', failed);
   gauge(
     'drill',
     'success_timestamp_seconds',
-    'When a drill last proved that a backup of a cluster can be restored',
+    'Time of the last successful drill (restore test)',
     successSeconds,
   );
   gauge(
     'drill',
     'success_duration_seconds',
-    'How long the last proven restore took until its cluster served',
+    'Time that the last successful drill took until the restored cluster was available',
     (last) => successOf(last)?.servedSeconds,
   );
 

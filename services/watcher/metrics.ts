@@ -10,7 +10,7 @@ export function observedBus(bus: Bus, registry: Registry, health: Health): Bus {
   countDeadLetters(registry, bus.buriedCount);
   const published = new Counter({
     name: 'quorate_events_published_total',
-    help: 'Events given to NATS, by kube and outcome: stored, or duplicate where another watcher or an earlier try was first',
+    help: 'Events published to NATS, by kube and outcome: stored, or duplicate if another watcher or an earlier attempt stored it first',
     labelNames: ['kube', 'outcome'],
     registers: [registry],
   });
@@ -29,7 +29,7 @@ export function observedBus(bus: Bus, registry: Registry, health: Health): Bus {
 export function changeLag(registry: Registry): (kube: string, changed: KubeObject) => void {
   const lag = new Histogram({
     name: 'quorate_change_lag_seconds',
-    help: 'How long after Kubernetes had noted a change that the watch told its event was stored; Kubernetes notes whole seconds',
+    help: 'Delay from a watched API change to its stored event. Kubernetes timestamps have a resolution of one second',
     labelNames: ['kube'],
     buckets: [1, 2, 5, 10, 30, 60, 300],
     registers: [registry],

@@ -31,33 +31,33 @@ export function workerMetrics(
   countRedeliveries(registry, bus.redeliveredCount);
   const lag = new Histogram({
     name: 'quorate_event_lag_seconds',
-    help: 'How long after the watcher had seen a change the task of its cluster was stored',
+    help: "Delay from the watcher seeing a change to the cluster's task being queued",
     labelNames: ['kube'],
     buckets: [0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 5, 30, 300],
     registers,
   });
   const passes = new Histogram({
     name: 'quorate_pass_duration_seconds',
-    help: 'How long passes took, by kube, engine and reason: the situation found, or the code of the error that ended the pass',
+    help: 'Reconcile duration, by kube, engine and reason: the matched situation, or the code of the error that ended the reconcile',
     labelNames: ['kube', 'engine', 'reason'],
     buckets: [0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30],
     registers,
   });
   const steps = new Counter({
     name: 'quorate_steps_total',
-    help: 'Steps of plans, by kube, engine, step and outcome',
+    help: 'Plan steps, by kube, engine, step and outcome',
     labelNames: ['kube', 'engine', 'step', 'outcome'],
     registers,
   });
   const looks = new Counter({
     name: 'quorate_looks_total',
-    help: 'Looks at clusters at rest, by kube, engine and outcome: same, or changed, which leads to a pass',
+    help: 'Health polls of idle clusters, by kube, engine and outcome: same, or changed, which triggers a reconcile',
     labelNames: ['kube', 'engine', 'outcome'],
     registers,
   });
   new Gauge({
     name: 'quorate_tasks',
-    help: 'Clusters in the queue of a kube, by state: waiting, running, delayed; the same from every worker',
+    help: 'Clusters in the task queue, by kube and state: waiting, running, delayed. Every worker reports the same value',
     labelNames: ['kube', 'state'],
     registers,
     collect() {
@@ -70,7 +70,9 @@ export function workerMetrics(
   });
   new Gauge({
     name: 'quorate_task_age_seconds',
-    help: 'How long the next task or look in the queue of a kube has waited for a worker, 0 where none waits; the same from every worker',
+    help:
+      'How long the next task or health poll has waited for a worker, by kube. 0 if none is waiting. Every ' +
+      'worker reports the same value',
     labelNames: ['kube'],
     registers,
     collect() {
@@ -80,7 +82,7 @@ export function workerMetrics(
   });
   new Counter({
     name: 'quorate_lock_losses_total',
-    help: 'Passes that were cut off, by kube, because the lock of their task was lost or could no longer be trusted; the task runs again',
+    help: 'Reconciles aborted because the task lock was lost or could no longer be trusted, by kube. The task runs again',
     labelNames: ['kube'],
     registers,
     collect() {

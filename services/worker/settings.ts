@@ -14,13 +14,13 @@ export const workerSettings = settings.extend({
     .regex(/^[a-z0-9][a-z0-9-]*$/, 'use lower-case letters, digits and dashes')
     .default(mainChannel)
     .describe(
-      `Any other than \`${mainChannel}\` looks only after resources that name it in their label \`${channelLabel}\`, beside the main one (docs/operations/upgrade.md).`,
+      `With a value other than \`${mainChannel}\`, this release runs next to the main one and manages only resources whose label \`${channelLabel}\` has that value (docs/operations/upgrade.md).`,
     ),
   QUORATE_CLUSTER_WIDE: z
     .enum(['all', 'annotated'])
     .default('all')
     .describe(
-      `Which clusters are looked after where it is those of every namespace: \`all\`, or \`annotated\`, only those that have the annotation ${clusterWideAnnotations}, beside operators for single namespaces, which leave these alone.`,
+      `Which clusters a cluster-wide installation manages: \`all\`, or \`annotated\` for only those with the annotation ${clusterWideAnnotations}. Namespaced operators ignore annotated clusters.`,
     ),
   QUORATE_CONCURRENCY: z.coerce
     .number()
@@ -28,12 +28,13 @@ export const workerSettings = settings.extend({
     .min(1)
     .max(1000)
     .default(20)
-    .describe('How many clusters one worker works on at once; passes mostly wait for answers.'),
+    .describe('Maximum concurrent reconciles per worker. A reconcile mostly waits for I/O.'),
   QUORATE_IMAGE: z
     .string()
     .optional()
     .describe(
-      "Quorate's own image, which the pods of backups run; without it `quorate` in this version. The Helm chart names the one that the worker itself runs.",
+      "Quorate's own image, used for backup pods. Defaults to `quorate` at this version. The Helm chart sets it " +
+        "to the worker's image.",
     ),
   QUORATE_LEASE: z
     .string()
@@ -46,7 +47,8 @@ export const workerSettings = settings.extend({
     .enum(['main', 'shared', 'standby'])
     .default('main')
     .describe(
-      '`main` holds the Lease alone. `shared` holds it together with all workers of one Redis. `standby` takes it only when it has expired, and releases it when the others are back.',
+      '`main` holds the Lease alone. `shared` holds it together with all workers that use the same Redis. ' +
+        '`standby` acquires it only after it expires, and releases it when the others return.',
     ),
   QUORATE_LEASE_MS: z.coerce
     .number()
@@ -54,7 +56,7 @@ export const workerSettings = settings.extend({
     .min(1000)
     .default(10_000)
     .describe(
-      'How long after its last renewal another may take the Lease, in milliseconds. The same for all.',
+      'Lease duration in milliseconds, counted from the last renewal. Set the same value on all processes.',
     ),
   QUORATE_LEASE_NEEDS: z
     .string()
@@ -68,33 +70,34 @@ export const workerSettings = settings.extend({
     .string()
     .optional()
     .describe(
-      'For a standby with a NATS of its own: where it moves its history before it releases the Lease.',
+      'For a standby with its own NATS: the NATS to which it moves its history before it releases the Lease.',
     ),
   QUORATE_LOCK_MS: z.coerce
     .number()
     .int()
     .min(1000)
     .default(5000)
-    .describe('How long after a worker was last heard of another takes its task over, in milliseconds.'),
+    .describe(
+      'Task lock timeout in milliseconds. After a worker is silent for this long, another worker takes its task.',
+    ),
   QUORATE_USAGE_MS: z.coerce
     .number()
     .int()
     .max(3_600_000)
     .refine((everyMs) => everyMs === 0 || everyMs >= 1000, 'use 0, or at least 1000')
     .default(900_000)
-    .describe('How often a sample is taken of what clusters ask for and use, in milliseconds; 0: never.'),
+    .describe('Interval for sampling resource requests and usage, in milliseconds. 0 disables sampling.'),
   QUORATE_USAGE_EXEC: z
     .enum(['true', 'false'])
     .default('false')
-    .describe(
-      'Whether a sample runs `du` in members, to tell how full their claims are. That takes the right to `pods/exec`.',
-    ),
+    .describe('Runs `du` in members to measure PVC usage. Requires the RBAC permission `pods/exec`.'),
   QUORATE_RESYNC_MS: z.coerce
     .number()
     .int()
     .min(1000)
     .default(7_200_000)
     .describe(
-      'The longest time that a cluster at rest is only looked at, in milliseconds; then it gets a pass. As often, clusters are listed, as a net under events that were lost.',
+      'Resync interval in milliseconds: the longest time that an idle cluster gets only health polls before a ' +
+        'full reconcile. Clusters are also relisted at this interval, in case events were lost.',
     ),
 });

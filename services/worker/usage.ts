@@ -80,7 +80,9 @@ export function usageMetrics(registry: Registry): Map<string, UsageSample> {
   const gauge = (name: string, what: string, shown: Measure[]) =>
     new Gauge({
       name,
-      help: `${what}, by kube, cluster_namespace, engine, cluster and measure: ${shown.join(', ')}; what was not wholly measured is left out; the same from every worker`,
+      help:
+        `${what}, by kube, cluster_namespace, engine, cluster and measure: ${shown.join(', ')}. Incomplete ` +
+        'measurements are omitted. Every worker reports the same value',
       labelNames: ['kube', 'cluster_namespace', 'engine', 'cluster', 'measure'],
       registers: [registry],
       collect() {
@@ -96,13 +98,13 @@ export function usageMetrics(registry: Registry): Map<string, UsageSample> {
         }
       },
     });
-  gauge('quorate_usage_bytes', 'What a cluster holds', [
+  gauge('quorate_usage_bytes', 'Memory, storage and backup size of a cluster', [
     'memoryAsked',
     'memoryUsed',
     'storageAsked',
     'storageUsed',
     'backups',
   ]);
-  gauge('quorate_usage_cores', 'The processors of a cluster', ['cpuAsked', 'cpuUsed']);
+  gauge('quorate_usage_cores', 'CPU requests and usage of a cluster', ['cpuAsked', 'cpuUsed']);
   return latest;
 }

@@ -278,7 +278,7 @@ describe('the values of the chart', () => {
     const small = await notes();
     assert.match(small, /--namespace here rollout status statefulset\/mine-operator/);
     assert.match(small, /--namespace here exec statefulset\/mine-operator -- quorate status/);
-    assert.match(small, /"helm uninstall" leaves all clusters.*\snobody looks after them/);
+    assert.match(small, /"helm uninstall" leaves all clusters.*\sare no longer reconciled/);
     const plain = await notes('--set', 'size=replicated');
     assert.match(plain, /--namespace here rollout status deployment\/mine-worker/);
     assert.match(plain, /quorate replay --all --since 7d/);

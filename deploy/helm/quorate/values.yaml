@@ -1,338 +1,336 @@
 # Generated from deploy/chart/values.ts by "npm run generate".
-# `small`: one pod, in which one process is watcher, worker and observer, with the bundled NATS and
-# Redis beside it. `replicated`: pods of their own for each, as `watcher`, `worker` and `observer`
-# say. `auto`: `small`, unless you set their `replicas`, `resources` or `autoscaling`, or the release
-# was installed before there were sizes. It can be changed at any time.
+# `small`: one pod, with watcher, worker and observer in one process, next to the bundled NATS and
+# Redis. `replicated`: separate pods, configured by `watcher`, `worker` and `observer`. `auto`:
+# `small`, unless you set their `replicas`, `resources` or `autoscaling`, or the release predates this
+# value. You can change it at any time.
 size: auto
 
-# Quorate's image: the same for all services.
+# Quorate's image, used by all services.
 image:
-  # Image without its tag.
+  # Image, without the tag.
   repository: quorate
-  # Tag; empty: the version of the chart's application.
+  # Image tag. Defaults to the chart's appVersion.
   tag: ""
-  # When nodes fetch the image.
+  # Image pull policy.
   pullPolicy: IfNotPresent
-  # Secrets of the registry, as `[{name: …}]`; the bundled NATS and Redis use them as well.
+  # Image pull Secrets, as `[{name: …}]`. They also apply to the bundled NATS and Redis.
   pullSecrets: []
 
-# Id of this Kubernetes cluster in events and records. Give each its own where several share NATS or
-# Redis.
+# ID of this Kubernetes cluster in events and records. It must be unique among those that share NATS
+# or Redis.
 kubeId: local
 
-# The Kubernetes clusters that are looked after: this one, and more of them
-# (docs/operations/multi-cluster.md).
+# The managed Kubernetes clusters: this one and any others (docs/operations/multi-cluster.md).
 kubes:
-  # Whether Secrets in the release's namespace register more; the services may then read the Secrets
-  # there.
+  # Lets Secrets in the release's namespace register more Kubernetes clusters. The services can then
+  # read the Secrets in that namespace.
   enabled: false
-  # How many requests a second each service in each pod sends to the API of one cluster in the long
-  # run.
+  # Sustained rate limit of each process for one Kubernetes API server, in requests per second.
   requestsPerSecond: 200
-  # How many of these requests may come at once after it was quiet.
+  # Burst size of that rate limit.
   burst: 400
 
-# Only clusters of these namespaces, which must exist, are looked after, and rights are given there
-# only. Empty: clusters of every namespace.
+# Limits Quorate and its RBAC permissions to these namespaces, which must exist. If empty, all
+# namespaces are managed.
 namespaces: []
 
-# Which clusters are looked after if `namespaces` is empty: `all`, or only those that are `annotated`
-# for it. Releases for single namespaces leave these alone. docs/operations/install.md names the
-# annotation.
+# Which clusters to manage if `namespaces` is empty: `all`, or only `annotated` ones. Namespaced
+# releases ignore annotated clusters. See docs/operations/install.md for the annotation.
 clusterWide: all
 
-# Any other than `main` makes a second release, e.g. of the next version, for the clusters that name
-# it in their label `quorate.io/channel` (docs/operations/upgrade.md).
+# A value other than `main` makes this a second release, e.g. of the next version. It manages the
+# clusters whose label `quorate.io/channel` has this value (docs/operations/upgrade.md).
 channel: main
 
-# Engines of your own that the image has, as `[{package: …, group: …, plural: …}]`: the package, and
-# the resource that the services get rights for (docs/development/outside-engines.md).
+# Your own engines in the image, as `[{package: …, group: …, plural: …}]`: the package, and the
+# resource for which the services get RBAC permissions (docs/development/outside-engines.md).
 engines: []
 
-# How much the services log; `info` is quiet while all is well.
+# Log level. `info` is quiet while everything is healthy.
 logLevel: info
 
-# The key by which secrets are told apart in events and records, which never hold them.
+# Key for the digests that replace secret values in events and records.
 digestKey:
-  # Name of a Secret that holds it. Empty: each process makes up its own, and a secret that stays the
-  # same looks changed from one process to the next.
+  # Secret with the key. If empty, each process generates its own key, so an unchanged secret appears
+  # changed between processes.
   existingSecret: ""
-  # Key in that Secret; its value has 16 characters or more.
+  # Key in that Secret. The value needs at least 16 characters.
   key: digest-key
 
-# The one process of the size `small`.
+# The single process of the size `small`.
 operator:
-  # What the container asks for, and the most it gets.
+  # Container resource requests and limits.
   resources:
-    # What the scheduler reserves.
+    # Resources that the scheduler reserves.
     requests:
       cpu: 100m
       memory: 160Mi
-    # Above the memory it is restarted, above the CPU slowed down.
+    # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "2"
       memory: 768Mi
 
-# A second operator on another node, which takes over when the main pods fail
-# (docs/operations/high-availability.md). It has the resources of `operator`, `nats` and `redis`.
+# A standby operator on another node, which takes over when the main pods fail
+# (docs/operations/high-availability.md). It uses the resource settings of `operator`, `nats` and
+# `redis`.
 standby:
-  # Whether to run it. The size `replicated` with a NATS and a Redis of yours has none.
+  # Runs the standby. It is never installed for the size `replicated` with external NATS and Redis.
   enabled: true
 
-# Watcher: Kubernetes → events. Of the size `replicated`.
+# The watcher publishes Kubernetes changes as events. Size `replicated` only.
 watcher:
-  # Pods. Two do the same work at once, and NATS keeps one copy: none waits for the other to fail.
+  # Number of pods. All are active and NATS deduplicates their events, so there is no failover delay.
   replicas: 2
-  # What the container asks for, and the most it gets.
+  # Container resource requests and limits.
   resources:
-    # What the scheduler reserves.
+    # Resources that the scheduler reserves.
     requests:
       cpu: 50m
       memory: 160Mi
-    # Above the memory it is restarted, above the CPU slowed down.
+    # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "1"
       memory: 512Mi
 
-# Worker: events → tasks → changes. The size `small` heeds `concurrency` and `exec` alone.
+# The worker reconciles clusters. The size `small` uses only `concurrency` and `exec`.
 worker:
-  # Pods, where autoscaling is off. Each takes tasks as it has hands free.
+  # Number of pods, if autoscaling is off. Each takes tasks as it has capacity.
   replicas: 2
-  # How many database clusters one worker looks after at once.
+  # Maximum concurrent reconciles per worker.
   concurrency: 20
-  # Whether workers may run commands in pods, as a resource with `role` or `leave` asks for. Usage
-  # then measures how full claims are. Who may do that can read all that a pod can.
+  # Grants workers `pods/exec`, which resources with `role` or `leave` need. It also enables measuring
+  # PVC usage. This permission gives access to everything that a pod can read.
   exec: false
-  # More workers while tasks wait for one; needs the size `replicated`.
+  # Adds workers while tasks are queued. Requires the size `replicated`.
   autoscaling:
-    # Whether the number of workers follows the load.
+    # Scales the workers with the load.
     enabled: false
-    # `keda` scales by the tasks that wait in Redis, `hpa` by CPU, `auto` with KEDA where the cluster
-    # has it.
+    # `keda` scales on the tasks waiting in Redis, `hpa` on CPU. `auto` uses KEDA if it is installed.
     kind: auto
-    # The fewest workers.
+    # Minimum number of workers.
     minReplicas: 2
-    # The most workers.
+    # Maximum number of workers.
     maxReplicas: 10
-    # KEDA adds workers until no more tasks than this wait for each.
+    # KEDA target: waiting tasks per worker.
     waitingTasksPerWorker: 20
-    # A HorizontalPodAutoscaler adds workers until each uses no more than this share of the CPU it
-    # requests.
+    # HorizontalPodAutoscaler target: CPU usage as a percentage of the request.
     cpuPercent: 70
-  # What the container asks for, and the most it gets.
+  # Container resource requests and limits.
   resources:
-    # What the scheduler reserves.
+    # Resources that the scheduler reserves.
     requests:
       cpu: 100m
       memory: 160Mi
-    # Above the memory it is restarted, above the CPU slowed down.
+    # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "2"
       memory: 512Mi
 
-# Observer: records → status and Kubernetes Events. Of the size `replicated`.
+# The observer writes status and Kubernetes Events from decision records. Size `replicated` only.
 observer:
-  # Pods. They share the records between them, whatever their number.
+  # Number of pods. Any number of them can share the decision records.
   replicas: 2
-  # What the container asks for, and the most it gets.
+  # Container resource requests and limits.
   resources:
-    # What the scheduler reserves.
+    # Resources that the scheduler reserves.
     requests:
       cpu: 50m
       memory: 160Mi
-    # Above the memory it is restarted, above the CPU slowed down.
+    # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "1"
       memory: 512Mi
 
-# The console as a service, for all who have a token of Kubernetes (docs/operations/console.md).
+# The console as an in-cluster service. Users sign in with a Kubernetes token
+# (docs/operations/console.md).
 console:
-  # Whether to run it. Only then it has any rights.
+  # Runs the console. It gets RBAC permissions only if enabled.
   enabled: false
-  # Whether users may apply edits, with their own rights.
+  # Lets users apply edits, with their own RBAC permissions.
   allowApply: false
-  # Whose pods may reach it, e.g. those of an ingress controller.
+  # Namespaces whose pods can reach the console, e.g. that of an ingress controller.
   fromNamespaces: []
-  # What the container asks for, and the most it gets.
+  # Container resource requests and limits.
   resources:
-    # What the scheduler reserves.
+    # Resources that the scheduler reserves.
     requests:
       cpu: 50m
       memory: 192Mi
-    # Above the memory it is restarted, above the CPU slowed down.
+    # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "1"
       memory: 512Mi
 
 # NATS with JetStream: the message bus.
 nats:
-  # URLs of an existing NATS, separated by commas, without credentials: `nats://…`, or `tls://…` for
-  # TLS. Empty: one is installed for Quorate, a single server.
+  # Comma-separated URLs of an external NATS, without credentials: `nats://…`, or `tls://…` for TLS.
+  # If empty, the chart installs a single NATS server.
   url: ""
-  # Goes before the names of the streams EVENTS, DECISIONS and DEAD, where an existing NATS has
-  # streams of these names, e.g. `QUORATE_`.
+  # Prefix for the stream names EVENTS, DECISIONS and DEAD, e.g. `QUORATE_`. Set it if an external
+  # NATS already uses these names.
   streamPrefix: ""
-  # Credentials for an existing NATS.
+  # Credentials for an external NATS.
   auth:
-    # Name of the Secret that holds them; empty: none are needed.
+    # Secret with the credentials. Leave it empty if none are needed.
     existingSecret: ""
-    # Key in the Secret of the user name.
+    # Secret key of the user name.
     userKey: ""
     # Key in the Secret of the password.
     passwordKey: ""
-    # Key in the Secret of a token, instead of user and password.
+    # Secret key of a token, used instead of user and password.
     tokenKey: ""
-    # Key in the Secret of a credentials file (JWT and seed), as `nsc generate creds` writes it.
+    # Secret key of a credentials file (JWT and seed) from `nsc generate creds`.
     credsKey: ""
-  # Certificates for TLS to an existing NATS.
+  # TLS certificates for an external NATS.
   tls:
-    # Name of the Secret that holds them. Not needed where a public authority vouches for the server.
+    # Secret with the certificates. Not needed if a public CA signed the server certificate.
     existingSecret: ""
-    # Key in the Secret of the authorities (PEM) that may vouch for the server; empty: those of Node.
+    # Secret key of the CA bundle (PEM) that verifies the server. If empty, the CAs that Node.js
+    # trusts are used.
     caKey: ca.crt
-    # Key in the Secret of the certificate (PEM) that Quorate shows, for mutual TLS.
+    # Secret key of the client certificate (PEM), for mutual TLS.
     certKey: ""
-    # Key in the Secret of the private key (PEM) of that certificate.
+    # Secret key of the client certificate's private key (PEM).
     keyKey: ""
-  # Image of the bundled NATS; any that has `nats-server`, `sh`, `sleep` and `chown` on its PATH.
+  # Image of the bundled NATS. It needs `nats-server`, `sh`, `sleep` and `chown` on its PATH.
   image:
-    # Image without its tag.
+    # Image, without the tag.
     repository: docker.io/library/nats
     # Tag.
     tag: 2.14.5-alpine
-    # When nodes fetch the image.
+    # Image pull policy.
     pullPolicy: IfNotPresent
-  # The claim of the bundled NATS, for the history that people ask about.
+  # PVC of the bundled NATS, which stores the event and decision history.
   persistence:
-    # Whether there is one. Without, the history ends with each pod. Quorate itself needs none, so
-    # this can be changed at any time; turning it off deletes the claim.
+    # Creates the PVC. Without it, the history is lost with the pod. Reconciliation does not depend on
+    # it, so you can change this at any time. Disabling it deletes the PVC.
     enabled: true
-    # Its size; the streams reserve 2.1 GiB of it.
+    # PVC size. The streams reserve 2.1 GiB.
     size: 4Gi
-    # Its storage class; empty: the cluster's default.
+    # StorageClass name. If empty, the default StorageClass is used.
     storageClass: ""
-    # A PVC of yours, in place of one of the chart. Empty: the one that the first version of the chart
-    # has made, if Helm finds it.
+    # An existing PVC to use instead of the chart's. If empty, the PVC created by the first chart
+    # version is used, if Helm finds it.
     existingClaim: ""
-    # Whether the pod first makes the volume its own, as root with no capability but CHOWN, since
-    # hostPath and NFS ignore `fsGroup`. Turn it off in a namespace for `restricted` pods.
+    # Changes the volume's owner at pod start, as root with only the CHOWN capability, because
+    # hostPath and NFS ignore `fsGroup`. Disable it in a namespace that enforces `restricted` pod
+    # security.
     chown: true
-  # What the container asks for, and the most it gets.
+  # Container resource requests and limits.
   resources:
-    # What the scheduler reserves.
+    # Resources that the scheduler reserves.
     requests:
       cpu: 50m
       memory: 64Mi
-    # Above the memory it is restarted, above the CPU slowed down.
+    # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "1"
       memory: 512Mi
 
-# Redis: the queue of tasks.
+# Redis: the task queue.
 redis:
-  # URL of an existing Redis: `redis://…`, or `rediss://…` for TLS, without credentials. It must not
-  # evict (maxmemory-policy noeviction). Empty: one is installed for Quorate, a single server.
+  # URL of an external Redis, without credentials: `redis://…`, or `rediss://…` for TLS. It must run
+  # with `maxmemory-policy noeviction`. If empty, the chart installs a single Redis server.
   url: ""
-  # Credentials for an existing Redis.
+  # Credentials for an external Redis.
   auth:
-    # Name of the Secret that holds them; empty: none are needed.
+    # Secret with the credentials. Leave it empty if none are needed.
     existingSecret: ""
-    # Key in the Secret of the user name; not needed where only a password is set.
+    # Secret key of the user name. Not needed for password-only authentication.
     usernameKey: ""
-    # Key in the Secret of the password.
+    # Secret key of the password.
     passwordKey: password
-  # Certificates for TLS to an existing Redis.
+  # TLS certificates for an external Redis.
   tls:
-    # Name of the Secret that holds them. Not needed where a public authority vouches for the server.
+    # Secret with the certificates. Not needed if a public CA signed the server certificate.
     existingSecret: ""
-    # Key in the Secret of the authorities (PEM) that may vouch for the server; empty: those of Node.
+    # Secret key of the CA bundle (PEM) that verifies the server. If empty, the CAs that Node.js
+    # trusts are used.
     caKey: ca.crt
-    # Key in the Secret of the certificate (PEM) that Quorate shows, for mutual TLS.
+    # Secret key of the client certificate (PEM), for mutual TLS.
     certKey: ""
-    # Key in the Secret of the private key (PEM) of that certificate.
+    # Secret key of the client certificate's private key (PEM).
     keyKey: ""
-  # Image of the bundled Redis; any that has `redis-server` and `sleep` on its PATH.
+  # Image of the bundled Redis. It needs `redis-server` and `sleep` on its PATH.
   image:
-    # Image without its tag.
+    # Image, without the tag.
     repository: docker.io/library/redis
     # Tag.
     tag: 7.2.16-alpine
-    # When nodes fetch the image.
+    # Image pull policy.
     pullPolicy: IfNotPresent
-  # A PVC for the bundled Redis. Quorate needs none: it fills an empty Redis again.
+  # Optional PVC for the bundled Redis. Quorate refills an empty Redis by itself.
   persistence:
-    # Whether there is one. The volume must honour `fsGroup`.
+    # Creates the PVC. The volume must honour `fsGroup`.
     enabled: false
-    # Its size.
+    # PVC size.
     size: 1Gi
-    # Its storage class; empty: the cluster's default.
+    # StorageClass name. If empty, the default StorageClass is used.
     storageClass: ""
-  # What the container asks for, and the most it gets.
+  # Container resource requests and limits.
   resources:
-    # What the scheduler reserves.
+    # Resources that the scheduler reserves.
     requests:
       cpu: 50m
       memory: 64Mi
-    # Above the memory it is restarted, above the CPU slowed down.
+    # The container is restarted above the memory limit, and throttled above the CPU limit.
     limits:
       cpu: "1"
       memory: 256Mi
 
 # The CustomResourceDefinitions of the database clusters.
 crds:
-  # Whether they are part of this release. They stay, with all clusters, when it is uninstalled.
+  # Installs the CRDs with this release. Uninstalling keeps them and all clusters.
   install: true
 
-# Budgets of the services of the size `replicated`: draining a node takes one pod of a service at a
-# time.
+# PodDisruptionBudgets for the size `replicated`. A node drain evicts one pod per service at a time.
 podDisruptionBudgets:
-  # Whether to make them.
+  # Creates the PodDisruptionBudgets.
   enabled: true
 
-# Who may talk to whom; where the network plugin enforces NetworkPolicies.
+# NetworkPolicies. They take effect only if the network plugin enforces them.
 networkPolicies:
-  # Whether to make them: all else is denied, in and out.
+  # Creates the NetworkPolicies. They deny all other ingress and egress.
   enabled: true
-  # Ports of the Kubernetes API, as its service names it and as it listens.
+  # Ports of the Kubernetes API server: its Service port and its target port.
   apiServerPorts:
     - 443
     - 6443
 
-# What clusters ask for and use (docs/operations/usage.md).
+# Sampling of the clusters' resource requests and usage (docs/operations/usage.md).
 usage:
-  # How often a sample is taken; 0: never.
+  # Sampling interval in minutes. 0 disables sampling.
   everyMinutes: 15
 
 # Metrics for the Prometheus operator.
 serviceMonitor:
-  # Whether to make a ServiceMonitor; its kind must be installed.
+  # Creates a ServiceMonitor. Its CRD must be installed.
   enabled: false
-  # How often to scrape.
+  # Scrape interval.
   interval: 30s
   # Labels by which your Prometheus selects ServiceMonitors.
   labels: {}
 
-# Traces for OpenTelemetry: what became of a change, from service to service.
+# OpenTelemetry traces, which follow a change across the services.
 tracing:
-  # URL of a collector that takes OTLP over HTTP, e.g. `http://collector.monitoring:4318`. Empty: no
-  # traces.
+  # URL of an OTLP/HTTP collector, e.g. `http://collector.monitoring:4318`. If empty, tracing is off.
   endpoint: ""
-  # How many of the traces are kept, from 0 to 1.
+  # Fraction of traces to sample, from 0 to 1.
   share: 1
-  # Name of a Secret with headers that the collector asks for; empty: it asks for none.
+  # Secret with HTTP headers for the collector. Leave it empty if none are needed.
   existingSecret: ""
-  # Key in that Secret; its value is `name=value`, with commas between.
+  # Key in that Secret. The value is a comma-separated list of `name=value`.
   headersKey: headers
 
-# User and group of all containers. `null` on OpenShift, which chooses them itself.
+# User and group ID of all containers. Set it to `null` on OpenShift, which assigns them.
 runAsUser: 65532
 
-# Priority class of all pods, e.g. `system-cluster-critical`: databases heal only while Quorate runs.
-# Empty: that of the namespace.
+# PriorityClass of all pods, e.g. `system-cluster-critical`. Databases are repaired only while Quorate
+# runs. If empty, the default priority applies.
 priorityClassName: ""
 
-# Only nodes with these labels run pods of this release.
+# Node selector for all pods of this release.
 nodeSelector: {}
 
-# Taints that pods of this release tolerate, as in a pod.
+# Tolerations for all pods of this release.
 tolerations: []

@@ -28,9 +28,9 @@ interface ApplyOptions {
 }
 
 const help = `
-It shows what "quorate plan" shows, and asks. Then it writes the edit as "kubectl apply" does.
-If the plan is another one by then, it writes nothing. After that it tells each step, until the
-edit is done or blocked. Ctrl-C ends only the telling.
+Shows the same preview as "quorate plan", asks for confirmation, and applies the edit like
+"kubectl apply". If the plan has changed in the meantime, nothing is applied. It then prints each
+step until the edit is complete or blocked. Ctrl-C stops only the output.
 
 Exit code: 0 done, 1 not applied, 3 applied and blocked.
 
@@ -43,16 +43,13 @@ const exitCodes = { refused: 1, blocked: 3 };
 export function addApply(program: Command): void {
   program
     .command('apply')
-    .description('show what an edit would do, apply it, and follow it to its end')
-    .requiredOption('-f, --file <file>', 'the edited resource, YAML or JSON; - reads standard input')
-    .option(
-      '-n, --namespace <namespace>',
-      'the namespace, if the file names none (default: that of the kubeconfig)',
-    )
-    .option('-y, --yes', 'do not ask')
-    .option('--allow-blocked', 'apply it also where the plan is blocked')
-    .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .description('preview an edit, apply it, and follow it to completion')
+    .requiredOption('-f, --file <file>', 'the edited resource, as YAML or JSON; - reads standard input')
+    .option('-n, --namespace <namespace>', 'namespace, if the file has none (default: from the kubeconfig)')
+    .option('-y, --yes', 'skip the confirmation prompt')
+    .option('--allow-blocked', 'apply even if the plan is blocked')
+    .option('--kube <id>', 'ID of the Kubernetes cluster (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(apply);
 }

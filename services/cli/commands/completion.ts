@@ -20,7 +20,7 @@ compdef _quorate quorate`,
 };
 
 const help = `
-"kubectl quorate" needs nothing of this: kubectl 1.26 or later completes it by itself.
+"kubectl quorate" needs no script: kubectl 1.26 or later completes it.
 
 Example:
   source <(quorate completion bash)`;
@@ -28,7 +28,7 @@ Example:
 export function addCompletion(program: Command): void {
   program
     .command('completion')
-    .description('print the script for shell completion')
+    .description('print the shell completion script')
     .addArgument(new Argument('<shell>').choices(Object.keys(scripts)))
     .addHelpText('after', help)
     .action((shell: string) => console.log(scripts[shell]));

@@ -26,14 +26,13 @@ interface EventsOptions {
 }
 
 const help = `
-Each line is one fact. With -v it tells all that changed, and what each pass saw.
+Prints one line per fact. -v adds every change, and what each reconcile observed.
 
-Every line of --json is an object with "type" and "time": "change" (of an object in
-Kubernetes) or "pass" (what one pass saw, decided and did). docs/operations/debugging.md describes
-their fields.
+With --json, each line is an object with "time" and "type": "change" (of a Kubernetes object)
+or "pass" (one reconcile). docs/operations/debugging.md describes the fields.
 
-It reads the records from NATS_URL, the "quorate up" in this folder, or the installed Quorate.
-With --from it reads them from a file, and needs nothing else.
+Records come from NATS_URL, the "quorate up" in this folder, or the installed Quorate.
+With --from they come from a file, and no connection is needed.
 
 Examples:
   quorate events ${exampleCluster.key} --since 1h
@@ -51,27 +50,24 @@ const tickMs = 200;
 export function addEvents(program: Command): void {
   program
     .command('events')
-    .description('tell the story of a cluster: what changed, what was seen, decided and done, and why')
+    .description("show a cluster's timeline: changes, observations, decisions and actions")
     .argument('[key]', 'the cluster: <engine>/<namespace>/<name>, <engine>/<name> or <name>')
-    .option(
-      '-n, --namespace <namespace>',
-      'the namespace, if the key names none (default: that of the kubeconfig)',
-    )
-    .option('--since <time>', 'from then on, e.g. 30m, 1h, 2d, 2026-01-31T12:00:00Z', (text) =>
+    .option('-n, --namespace <namespace>', 'namespace, if the key has none (default: from the kubeconfig)')
+    .option('--since <time>', 'start time or age, e.g. 30m, 1h, 2d, 2026-01-31T12:00:00Z', (text) =>
       parseSince(text, Date.now()),
     )
-    .addOption(new Option('-f, --follow', 'go on telling').conflicts(['from', 'export']))
-    .option('-v, --verbose', 'tell every change, and of every pass what woke it and what it saw')
-    .option('--json', 'print a line of JSON for every entry')
+    .addOption(new Option('-f, --follow', 'stream new entries').conflicts(['from', 'export']))
+    .option('-v, --verbose', 'show every change, and the trigger and facts of every reconcile')
+    .option('--json', 'print one line of JSON per entry')
     .addOption(
       new Option('--export <file>', 'write the records to a file instead; - is standard output').conflicts([
         'json',
         'from',
       ]),
     )
-    .option('--from <file>', 'tell from a file that was exported')
-    .option('--kube <id>', 'the Kubernetes cluster, as the services name it (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .option('--from <file>', 'read from an exported recording')
+    .option('--kube <id>', 'ID of the Kubernetes cluster in the records (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(events);
 }

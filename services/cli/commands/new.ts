@@ -12,10 +12,10 @@ Examples:
 export function addNew(program: Command): void {
   program
     .command('new')
-    .description('print a resource to start from, with every field explained')
+    .description('print a starter manifest with every field explained')
     .argument('<engine>', `the database: ${engineNames.join(', ')}`)
     .argument('[name]', 'the name of the cluster', 'example')
-    .option('--preset <name>', 'take the values of this Preset')
+    .option('--preset <name>', 'use the values of this Preset')
     .addHelpText('after', help)
     .action((engine: string, name: string, { preset }: { preset?: string }, command: Command) => {
       const database = databases.find((each) => each.name === engine);

@@ -33,12 +33,12 @@ interface PlanOptions {
 }
 
 const help = `
-It shows each step in order, what serves meanwhile, and how it ends. If a rule blocks the
-edit, it says which one. Nothing is changed. It asks the members how they are: from the
-installed Quorate's pod if you may exec there, and else from this machine.
+Shows the steps in order, the availability during each, and the end state. If a rule blocks
+the edit, it names the rule. Nothing is changed. Members are queried from the installed
+Quorate's pod if you have exec permission there, and otherwise from this machine.
 
-With --lose or --drain it reads the status of the clusters of all namespaces, or of the one
-given by -n, and shows which of them would fail over, degrade or stop.
+--lose and --drain show which clusters would fail over, degrade or stop, based on their status.
+They cover all namespaces, or the one given with -n.
 
 Examples:
   quorate plan -f changed.yaml
@@ -50,19 +50,19 @@ Examples:
 export function addPlan(program: Command): void {
   program
     .command('plan')
-    .description('show what an edit would do before it is applied')
-    .option('-f, --file <file>', 'the edited resource, YAML or JSON; - reads standard input')
-    .option('--delete <key>', 'the deletion of a cluster instead: <engine>/<namespace>/<name> or <name>')
-    .option('--lose <node-or-zone>', 'the loss of a node or a zone instead, for all clusters')
-    .option('--drain <node>', 'the drain of a node instead, for all clusters')
+    .description('preview an edit without applying it')
+    .option('-f, --file <file>', 'the edited resource, as YAML or JSON; - reads standard input')
+    .option('--delete <key>', 'preview deleting a cluster: <engine>/<namespace>/<name> or <name>')
+    .option('--lose <node-or-zone>', 'preview the loss of a node or zone, for all clusters')
+    .option('--drain <node>', 'preview a node drain, for all clusters')
     .option(
       '-n, --namespace <namespace>',
-      'the namespace, if the file or the key names none (default: that of the kubeconfig)',
+      'namespace, if the file or key has none (default: from the kubeconfig)',
     )
     .option('--approve', 'print the hash of the plan, and the command that approves it')
     .option('--json', 'print JSON')
-    .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .option('--kube <id>', 'ID of the Kubernetes cluster (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(plan);
 }

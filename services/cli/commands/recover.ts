@@ -28,9 +28,9 @@ interface RecoverOptions {
 }
 
 const help = `
-For a cluster of which too much is lost to go on. Without --with it changes nothing: it shows what
-is lost, the ways out, and what each of them loses. With --with it asks for the name of the cluster,
-and then has Quorate do it: kubectl get backups,restores shows how far it is.
+Recovers a cluster that has lost too many members to continue. Without --with, it changes nothing:
+it shows what is lost, the recovery options, and the data loss of each. With --with, it asks you to
+type the cluster name and starts the recovery. Follow it with "kubectl get backups,restores".
 
 Examples:
   quorate recover ${engineNames[0]}/shop/orders
@@ -39,17 +39,14 @@ Examples:
 export function addRecover(program: Command): void {
   program
     .command('recover')
-    .description('show the ways out where a majority is lost for good, and take one')
+    .description('list the recovery options after a permanent loss of quorum, and run one')
     .argument('<key>', 'the cluster: <engine>/<namespace>/<name>, <engine>/<name> or <name>')
-    .option('--with <name>', 'the member, the backup or the loss to go on with')
-    .option('--claim <name>', 'where to keep what that member has, if the cluster has no spec.backup')
-    .option('--confirm <cluster>', 'the name of the cluster, in place of the question for it')
-    .option(
-      '-n, --namespace <namespace>',
-      'the namespace, if the key names none (default: that of the kubeconfig)',
-    )
-    .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .option('--with <name>', 'the member or backup to recover from, or the loss to accept')
+    .option('--claim <name>', 'PVC for a backup of that member, if the cluster has no spec.backup')
+    .option('--confirm <cluster>', 'confirm with the cluster name instead of at the prompt')
+    .option('-n, --namespace <namespace>', 'namespace, if the key has none (default: from the kubeconfig)')
+    .option('--kube <id>', 'ID of the Kubernetes cluster (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(recover);
 }

@@ -27,11 +27,16 @@ export function addRedelivery(command: Command): Command {
     .addOption(
       new Option(
         '--redeliver',
-        'put the recorded events through the running workers again, at their pace; with --step one by one',
+        'redeliver the recorded events to the running workers at their original pace; with --step, one at a time',
       ).conflicts(['at', 'export']),
     )
-    .option('--all', 'those of every cluster')
-    .option('--speed <factor>', 'with --redeliver: how many times as fast as they happened', parseSpeed, 1);
+    .option('--all', 'include every cluster')
+    .option(
+      '--speed <factor>',
+      'with --redeliver: speed factor relative to the original pace',
+      parseSpeed,
+      1,
+    );
 }
 
 function parseSpeed(text: string): number {

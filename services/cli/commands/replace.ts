@@ -18,8 +18,8 @@ interface ReplaceOptions {
 }
 
 const help = `
-A primary hands over first. The member is deleted only while the others hold all its data; if they
-do not, the condition Degraded says why. Its PVC is kept as long as storage.keepAfterDelete says.
+A primary is switched over first. The member is deleted only if the others hold all its data.
+Otherwise the condition Degraded says why. The old PVC is retained for storage.keepAfterDelete.
 
 Example:
   quorate replace ${exampleCluster.name}-2`;
@@ -27,12 +27,12 @@ Example:
 export function addReplace(program: Command): void {
   program
     .command('replace')
-    .description('replace a member by a new one with a new volume')
-    .argument('<member>', 'the name of its pod')
-    .option('-n, --namespace <namespace>', 'its namespace (default: that of the kubeconfig)')
-    .option('-y, --yes', 'do not ask')
-    .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .description('replace a member with a new one on a new PVC')
+    .argument('<member>', "the member's pod name")
+    .option('-n, --namespace <namespace>', 'namespace (default: from the kubeconfig)')
+    .option('-y, --yes', 'skip the confirmation prompt')
+    .option('--kube <id>', 'ID of the Kubernetes cluster (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(replace);
 }

@@ -32,12 +32,12 @@ export interface ReplayOptions extends RedeliverOptions {
 }
 
 const help = `
-It takes what each pass saw, plans once more with this version of Quorate, and compares that
-with what was recorded. Nothing is touched. Only --redeliver wakes running workers, and their
-passes go by how things are now.
+Plans each recorded reconcile again with this version of Quorate, and compares the result with the
+record. Nothing is changed. The exception is --redeliver: it triggers the running workers, which
+reconcile against the current state.
 
-It reads the records from NATS_URL, the "quorate up" in this folder, or the installed Quorate.
-With --from it reads them from a file, and needs nothing else.
+Records come from NATS_URL, the "quorate up" in this folder, or the installed Quorate.
+With --from they come from a file, and no connection is needed.
 
 Exit code: 0 all equal, 1 something differs, 2 it could not be replayed.
 
@@ -57,17 +57,17 @@ const planners = (name: string) => plannerOf(name) ?? engineOf(name);
 export function addReplay(program: Command): Command {
   const command = program
     .command('replay')
-    .description('plan once more what was recorded, and show what would be decided differently')
+    .description('replay recorded reconciles, and show any decisions that would differ')
     .argument('[key]', 'the cluster: <engine>/<namespace>/<name>, <engine>/<name> or <name>')
-    .option(
-      '-n, --namespace <namespace>',
-      'the namespace, if the key names none (default: that of the kubeconfig)',
-    )
-    .option('--since <time>', 'from then on, e.g. 30m, 1h, 2d, 2026-01-31T12:00:00Z', (text) =>
+    .option('-n, --namespace <namespace>', 'namespace, if the key has none (default: from the kubeconfig)')
+    .option('--since <time>', 'start time or age, e.g. 30m, 1h, 2d, 2026-01-31T12:00:00Z', (text) =>
       parseSince(text, Date.now()),
     )
-    .option('--at <decision or time>', 'show one pass whole, by its id or the last at a time')
-    .addOption(new Option('--step', 'walk from pass to pass').conflicts('at'))
+    .option(
+      '--at <decision or time>',
+      'show one reconcile in full, by its ID or as the last one at a given time',
+    )
+    .addOption(new Option('--step', 'step through the reconciles').conflicts('at'))
     .addOption(
       new Option('--export <file>', 'write the records to a file instead; - is standard output').conflicts([
         'from',
@@ -76,9 +76,9 @@ export function addReplay(program: Command): Command {
       ]),
     )
     .addOption(new Option('--json', 'print JSON').conflicts(['step', 'export', 'redeliver']))
-    .option('--from <file>', 'replay a file that was exported')
-    .option('--kube <id>', 'the Kubernetes cluster, as the services name it (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .option('--from <file>', 'replay an exported recording')
+    .option('--kube <id>', 'ID of the Kubernetes cluster in the records (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(replay);
   return addRedelivery(command);

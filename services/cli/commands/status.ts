@@ -24,7 +24,7 @@ interface StatusOptions {
 }
 
 const help = `
-It shows the clusters of all namespaces; as "kubectl quorate", those of the current one.
+Covers all namespaces. "kubectl quorate status" covers the current namespace.
 
 Examples:
   quorate status
@@ -37,16 +37,16 @@ const busTimeoutMs = 2_000;
 export function addStatus(program: Command): void {
   program
     .command('status')
-    .description('show every cluster, its members and what is being done')
+    .description('show clusters, their members and operations in progress')
     .argument('[key]', 'only this cluster: <engine>/<namespace>/<name>, <engine>/<name> or <name>')
     .option(
       '-n, --namespace <namespace>',
-      'only this namespace; for a key that names none, the default is that of the kubeconfig',
+      'only this namespace (for a key without one, the default is from the kubeconfig)',
     )
-    .option('-w, --watch', 'go on showing it, drawn anew on every change')
-    .option('--json', 'print JSON, with --watch a line for every change')
-    .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .option('-w, --watch', 'keep running, and redraw on every change')
+    .option('--json', 'print JSON; with --watch, one line per change')
+    .option('--kube <id>', 'ID of the Kubernetes cluster (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(status);
 }

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError } from 'commander';
 import { isError } from '../../../libs/errors/catalogue.ts';
-import { type Place } from '../../../libs/inspect/fleet/place.ts';
+import type { Place } from '../../../libs/inspect/fleet/place.ts';
 import { decodeRecording } from '../../../libs/reconciler/recording.ts';
 import { readConfig, settings } from '../../../libs/service/config.ts';
 import { installed } from '../remote/connect.ts';
@@ -26,9 +26,9 @@ interface UiOptions {
 }
 
 const help = `
-It shows the "quorate up" that runs in this folder, or the Quorate that is installed where
-your kubeconfig leads. It listens on this machine alone, and the address that it prints is
-its key. docs/operations/console.md tells the rest.
+Connects to the "quorate up" running in this folder, or to the Quorate installed in your
+kubeconfig's Kubernetes cluster. It listens on localhost only. The printed URL contains the
+access key. See docs/operations/console.md.
 
 Examples:
   quorate ui
@@ -38,15 +38,15 @@ Examples:
 export function addUi(program: Command): void {
   program
     .command('ui')
-    .description('open the console in a browser: what is, what happened, and what an edit would do')
-    .option('--allow-apply', 'let edits be applied from the page; without it, it only reads')
+    .description('open the console in a browser: current state, history and edit previews')
+    .option('--allow-apply', 'allow applying edits from the console, which is otherwise read-only')
     .option('-n, --namespace <namespace>', 'only the clusters of this namespace')
-    .option('--port <port>', 'the port to listen on; 0 takes a free one', parsePort, 0)
+    .option('--port <port>', 'port to listen on; 0 picks a free one', parsePort, 0)
     .option('--no-open', 'only print the address')
-    .option('--from <file>', 'show a recording that was exported')
-    .option('--export <file>', 'write the page to a file of HTML instead, with the recording of --from in it')
-    .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .option('--from <file>', 'show an exported recording')
+    .option('--export <file>', 'write an HTML file instead, with the --from recording embedded')
+    .option('--kube <id>', 'ID of the Kubernetes cluster (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(ui);
 }

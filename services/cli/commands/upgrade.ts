@@ -42,10 +42,10 @@ interface UpgradeOptions {
 }
 
 const help = `
-It foresees the upgrade of each cluster, as "quorate plan" does, and asks. Then it makes an
-Upgrade, which goes on without this command. One failure stops that.
+Previews each cluster's upgrade, like "quorate plan", and asks for confirmation. It then creates
+an Upgrade resource, which continues after this command exits. The first failure stops the Upgrade.
 
-Exit code: 0 begun, or only foreseen; 1 not begun.
+Exit code: 0 started or only previewed, 1 not started.
 
 Example:
   quorate upgrade ${engineNames[0]} --to 3.5 --wave 1,10%,50%`;
@@ -53,18 +53,24 @@ Example:
 export function addUpgrade(program: Command): void {
   program
     .command('upgrade')
-    .description('bring many clusters to another version, in waves')
+    .description('upgrade many clusters to another version, in waves')
     .argument('<engine>', `the database: ${engineNames.join(', ')}`)
     .requiredOption('--to <version>', 'the new version, or the tag of the image if the spec has no version')
-    .option('--allow-major', 'clusters may go to another major version')
-    .option('--wave <sizes>', 'how many have it after each wave, before the rest (default: 1,10%,50%)')
-    .option('--well-for <time>', 'how long all must be well before the next wave (default: 10m)')
+    .option('--allow-major', 'allow major version upgrades')
+    .option(
+      '--wave <sizes>',
+      'cumulative clusters upgraded after each wave; a final wave takes the rest (default: 1,10%,50%)',
+    )
+    .option(
+      '--well-for <time>',
+      'how long upgraded clusters must be healthy before the next wave (default: 10m)',
+    )
     .option('-l, --selector <labels>', 'only clusters with these labels, e.g. tier=test,team=shop')
-    .option('-n, --namespace <namespace>', 'that of the Upgrade (default: that of the kubeconfig)')
+    .option('-n, --namespace <namespace>', 'namespace of the Upgrade (default: from the kubeconfig)')
     .option('--name <name>', 'the name of the Upgrade (default: the database and the time)')
-    .option('-y, --yes', 'do not ask')
-    .option('--dry-run', 'only foresee it')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .option('-y, --yes', 'skip the confirmation prompt')
+    .option('--dry-run', 'only preview the upgrade')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(upgrade);
 }

@@ -4,7 +4,7 @@ import { usageSubject } from '../../../libs/bus/subjects.ts';
 import { refuseNewer } from '../../../libs/compat/format.ts';
 import { databases } from '../../../libs/engines/index.ts';
 import { isError, messageOf } from '../../../libs/errors/catalogue.ts';
-import { type Place } from '../../../libs/inspect/fleet/place.ts';
+import type { Place } from '../../../libs/inspect/fleet/place.ts';
 import { align } from '../../../libs/inspect/text/table.ts';
 import { connectKube } from '../../../libs/kube/client.ts';
 import { readAs } from '../../../libs/members/backup/state.ts';
@@ -28,8 +28,8 @@ interface UsageOptions {
 }
 
 const help = `
-It adds up the samples that workers take (docs/operations/usage.md). For times without samples it counts
-what Kubernetes still has. It names these gaps on standard error, and what was not measured.
+Sums the samples that the workers take (docs/operations/usage.md). Periods without samples are
+estimated from the objects still in Kubernetes. Gaps and missing measurements are listed on stderr.
 
 Examples:
   quorate usage --since 30d --by namespace
@@ -38,19 +38,19 @@ Examples:
 export function addUsage(program: Command): void {
   program
     .command('usage')
-    .description('show what clusters have asked for and used: processor, memory, storage, backups')
-    .option('--since <time>', 'from then on, e.g. 30d, 2026-01-01T00:00:00Z (default: 1d)', (text) =>
+    .description("show the clusters' requests and usage: CPU, memory, storage, backups")
+    .option('--since <time>', 'start time or age, e.g. 30d, 2026-01-01T00:00:00Z (default: 1d)', (text) =>
       parseSince(text, Date.now()),
     )
     .addOption(
-      new Option('--by <what>', 'a row for each').choices(['cluster', 'namespace']).default('cluster'),
+      new Option('--by <what>', 'group rows by').choices(['cluster', 'namespace']).default('cluster'),
     )
-    .option('--hourly', 'a row for each hour, too')
+    .option('--hourly', 'also group rows by hour')
     .option('--csv', 'print CSV')
-    .option('--json', 'print JSON: an object for each row, with the columns of the CSV')
+    .option('--json', 'print JSON: one object per row, with the CSV columns as keys')
     .option('-n, --namespace <namespace>', 'only this namespace (default: all)')
-    .option('--kube <id>', 'the id of the Kubernetes cluster of that API (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .option('--kube <id>', 'ID of the Kubernetes cluster (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(usage);
 }

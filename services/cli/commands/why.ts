@@ -27,11 +27,11 @@ interface WhyOptions {
 }
 
 const help = `
-It goes back in time: which step did this, which pass decided so, and what that pass saw. It
-ends at what Quorate did not do itself, such as an edit or a lost pod.
+Traces backwards: the step that caused the state, the reconcile that planned it, and what that
+reconcile observed. The chain ends at an external cause, such as an edit or a lost pod.
 
-It reads the records from NATS_URL, the "quorate up" in this folder, or the installed Quorate.
-With --from it reads them from a file that "quorate events --export" wrote.
+Records come from NATS_URL, the "quorate up" in this folder, or the installed Quorate.
+With --from they come from a file written by "quorate events --export".
 
 Examples:
   quorate why pod/${exampleCluster.name}-4
@@ -41,17 +41,17 @@ Examples:
 export function addWhy(program: Command): void {
   program
     .command('why')
-    .description('say why an object or a condition is as it is')
+    .description('explain what caused the state of an object or condition')
     .argument('<thing>', 'pod/<name>, pvc/<name>, service/<name>, pdb/<name>, or condition/<type>')
     .argument(
       '[cluster]',
-      'of a condition, the cluster: <engine>/<namespace>/<name>, <engine>/<name> or <name>',
+      'the cluster, for a condition: <engine>/<namespace>/<name>, <engine>/<name> or <name>',
     )
-    .option('-n, --namespace <namespace>', 'the namespace (default: that of the kubeconfig)')
-    .option('--json', 'print the chain as JSON')
-    .option('--from <file>', 'answer from a file that was exported')
-    .option('--kube <id>', 'the Kubernetes cluster, as the services name it (default: QUORATE_KUBE or local)')
-    .option('--dir <dir>', 'the folder of the run to ask', '.quorate')
+    .option('-n, --namespace <namespace>', 'namespace (default: from the kubeconfig)')
+    .option('--json', 'print the chain of causes as JSON')
+    .option('--from <file>', 'read from an exported recording')
+    .option('--kube <id>', 'ID of the Kubernetes cluster in the records (default: QUORATE_KUBE or local)')
+    .option('--dir <dir>', 'directory of the "quorate up" run to use', '.quorate')
     .addHelpText('after', help)
     .action(why);
 }

@@ -6,63 +6,59 @@ const entries = {
   ETCD_UNREACHABLE: entry(
     true,
     'the etcd member could not be reached',
-    'Check that the member runs and that its client port can be reached; Quorate keeps trying.',
+    'Check that the member is running and that its client port is reachable. Quorate keeps retrying.',
   ),
   ETCD_TIMEOUT: entry(
     true,
     'the etcd member did not answer in time',
-    'Check its log and its disk; a member that answers nothing but its status has lost quorum.',
+    "Check the member's log and disk. A member that answers only status requests has lost quorum.",
   ),
   ETCD_NO_LEADER: entry(
     true,
-    'the etcd member sees no leader',
-    'Nothing during an election, which takes seconds; if it lasts, start enough members for a quorum.',
+    'the etcd member has no leader',
+    'A leader election takes a few seconds. If the error persists, start enough members for a quorum.',
   ),
   ETCD_LEARNER_NOT_READY: entry(
     true,
     'the learner has not caught up with the leader',
-    'Nothing: Quorate asks again.',
+    'No action is needed. Quorate retries.',
   ),
   ETCD_MEMBER_NOT_FOUND: entry(
     false,
     'the etcd cluster has no such member',
-    'Read the members again: it has been removed.',
+    'The member was removed. List the members again.',
   ),
   ETCD_MEMBER_EXISTS: entry(
     false,
-    'the etcd cluster has a member of that peer URL already',
-    'Read the members again: it has been added.',
+    'an etcd member with that peer URL already exists',
+    'The member was already added. List the members again.',
   ),
   ETCD_UNHEALTHY_CLUSTER: entry(
     true,
     'etcd refuses the membership change because too few members are connected',
-    'Bring the members that are down back first; a member that has just started counts after 5 s.',
+    'Restore the unavailable members first. A member counts as connected 5 s after it starts.',
   ),
   ETCD_TOO_MANY_LEARNERS: entry(
     false,
-    'the etcd cluster has as many learners as it allows',
-    'Promote or remove the present learner first.',
+    'the etcd cluster has reached its limit of learners',
+    'Promote or remove the existing learner first.',
   ),
   ETCD_NOT_LEADER: entry(
     true,
     'the etcd member is not the leader',
-    'Nothing: the next pass asks the leader.',
+    'No action is needed. The next reconcile sends the request to the leader.',
   ),
   ETCD_SNAPSHOT_BROKEN: entry(
     true,
-    'a snapshot of etcd is not whole',
-    "Nothing if it happens once. If it lasts, read the member's log and check its disk.",
+    'the etcd snapshot is incomplete or corrupt',
+    "A single occurrence needs no action. If it recurs, check the member's log and disk.",
   ),
   ETCD_ASKS_FOR_USER: entry(
     false,
-    'etcd asks for a user',
-    'Turn that off with "etcdctl auth disable": Quorate has no user there.',
+    'etcd authentication is enabled',
+    'Quorate has no etcd credentials. Disable authentication with "etcdctl auth disable".',
   ),
-  ETCD_REFUSED: entry(
-    false,
-    'the etcd member refused the request',
-    "Read the reason, which is etcd's own message.",
-  ),
+  ETCD_REFUSED: entry(false, 'the etcd member refused the request', "See etcd's own message for the reason."),
 };
 
 export type EtcdErrorCode = keyof typeof entries;
