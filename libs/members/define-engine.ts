@@ -12,7 +12,7 @@ import { anyProgram } from './simulator/any-program.ts';
 import { aheadOf, type FamiliarLikeness } from './simulator/forecast.ts';
 import { sharedSteps } from './steps/table.ts';
 
-/** What an engine's own `observe` works with. */
+/** The arguments of an engine's own `observe`. */
 export interface Observing<Open, Said> {
   /** Reads the Kubernetes objects and asks every member: the default `observe`. */
   observeMembers(): Promise<Facts<Said>>;
@@ -32,7 +32,7 @@ export interface EngineDefinition<Spec, Said, Open, All extends Facts<Said>>
   client?: MemberClient<Open, Said> | undefined;
   /** The Secrets that are read for `client`. With `password`, TLS certificates are read too. */
   credentials?: 'password' | 'tls' | undefined;
-  /** For facts of its own. */
+  /** For additional facts. */
   observe?(context: ObserveContext, observing: Observing<Open, Said>): Promise<All>;
   /** How an idle cluster is polled; `lookAt` by default. */
   look?(defaults: Looking<Said>): Look<All>;

@@ -20,28 +20,28 @@ import { mendClaims, returned, withNotes } from './storage/pvc-retention.ts';
 import { unissuedCause } from './tls/certificates.ts';
 import { type Decided, type Situation, type World, worldOf } from './world.ts';
 
-/** How a database is operated, beside its rules. */
+/** The operational logic of a database, which complements its `Rules`. */
 export interface Operation<Spec, Said, Where extends World<Spec, Said> = World<Spec, Said>>
   extends Replacing<Where> {
   rules: Rules<Spec, Said>;
-  /** Puts together what the members said. If absent, situations look at each answer by itself. */
+  /** Combines the members' answers into one view. If absent, situations read the individual answers. */
   see?(world: World<Spec, Said>): Where;
-  /** In order of precedence: the first that applies decides. The last one always does. */
+  /** The first situation that applies decides. The last must always apply. */
   runbook: Situation<Where>[];
-  /** If absent, it tells who of the members serves. */
+  /** The default reports which members are available. */
   status?(world: Where, reason: string, decided: Decided): ClusterStatus;
-  /** What the database itself complains of, the most telling first. */
+  /** Problems that the database itself reports, most significant first. */
   causes?(world: Where): Cause[];
-  /** If absent, it survives while as many members serve as its rules need. */
+  /** By default, the cluster survives while `Rules.needed` members are available. */
   survives?: Survives<Where>;
 }
 
-/** How often Secrets that may change are looked at while all else rests, in milliseconds. */
+/** How often an idle cluster's Secrets are reread. */
 const secretsReadMs = 10_000;
 
 /**
- * Decides what to do for a cluster. Pure: the same spec, facts and time give the same plan. What cannot be read, and a
- * resource that is deleted, are the same for every database; all else is the first situation of the runbook that applies.
+ * Pure. Unreadable objects and deletion are handled alike for all databases. Otherwise, the first matching situation
+ * of the runbook decides.
  */
 export const planBy =
   <Spec, Said, Where extends World<Spec, Said> = World<Spec, Said>>(
@@ -86,10 +86,10 @@ export const planBy =
       ...(causes?.(world) ?? []),
       ...replaced.causes,
     ]);
-    // What a restore has replaced may be the last good copy until the cluster has formed again.
+    // The data that a restore replaced may be the last good copy until the cluster has formed again.
     const isFormed = isOpen(seen.notes) && !facts.resource.replacement;
     const aside = isFormed ? endAside(facts, nowMs) : { steps: [], dueMs: Number.POSITIVE_INFINITY };
-    // No event tells of the Secrets of users, nor of a certificate that is awaited.
+    // Neither user Secrets nor a pending certificate trigger an event.
     const isRead = world.template.users?.length || unissuedCause(world);
     const secretsDueMs = isRead ? secretsReadMs : Number.POSITIVE_INFINITY;
     const soon = Math.min(
@@ -97,7 +97,7 @@ export const planBy =
       replaced.dueMs,
     );
     const { steps: own = [] } = decided;
-    // Notes are written on claims as they were seen, with all else that these say: so nothing may change them before.
+    // State is written to the PVCs as they were observed, so no earlier step may change them.
     const isNoting = own.some(({ step }) => step === 'recordNotes');
     const noted = isNoting ? withNotes(seen).map(({ name }) => name) : [];
     const ofClaims = mendClaims(seen).filter(({ subject }) => !noted.includes(subject ?? ''));
@@ -151,7 +151,7 @@ function classify<Where>(runbook: Situation<Where>[], world: Where): [string, De
   throw new Error('the last situation of a runbook applies always');
 }
 
-/** What a person can do, by the code of the error. */
+/** Remedies, by error code. */
 const lastingCauses: Record<string, string> = {
   KUBE_FORBIDDEN: "give the worker the rights that this version's chart gives it",
   FORMAT_NEWER: 'upgrade Quorate to the version that wrote it, or a later one',

@@ -3,10 +3,10 @@ import type { Facts } from './facts/facts.ts';
 import { marginOf } from './facts/serving.ts';
 import type { Rules } from './rules.ts';
 
-/** All of an engine that only thinks: what decides, tells and foresees, and can touch nothing. */
+/** The pure part of an engine: planning, reporting and forecasting. */
 export type MembersPlanner<Spec, Said> = Omit<Engine<Spec, Facts<Said>>, 'owned' | 'observe' | 'steps'>;
 
-/** That of a database whose rules tell who serves. `version` as in the contract of an engine. */
+/** The planner of a database whose rules define availability. For `version`, see `Engine`. */
 export const plannerFor = <Spec, Said>(
   rules: Rules<Spec, Said>,
   version: number,

@@ -11,13 +11,13 @@ import type { Notes } from './state.ts';
 import type { MemberTls } from './tls/certificates.ts';
 
 /**
- * What has to be known of a database to make the Kubernetes objects of its members, and to read them again. All that is
- * true of any numbered pods with volumes follows from it. How the database is operated stands in its runbook.
+ * The member definition: how to build and read the Kubernetes objects of a database's members. Operational logic
+ * belongs in the runbook.
  */
 // What is shared looks into no spec and no answer, so it takes the rules of every database; `unknown` would take none.
 // biome-ignore lint/suspicious/noExplicitAny: see above
 export interface Rules<Spec = any, Said = any, Start = any> {
-  /** The first part of every key; also the name of the container that runs it. */
+  /** The first part of every key, and the name of the database container. */
   name: string;
   resource: ResourceDefinition & { spec: z.ZodType<Spec> };
   /**
@@ -28,132 +28,146 @@ export interface Rules<Spec = any, Said = any, Start = any> {
   state?: z.ZodType<object>;
   /** The members that those fields name. Their pods and PVCs are looked up even if they have lost their labels. */
   membersInState?(notes: Notes): string[];
-  /** The releases of the database that this spec runs, for the condition `VersionSupported`. */
+  /** The database releases that this spec runs, for the condition `VersionSupported`. */
   versions?(spec: Spec): Versions;
-  /** That of the first member: its name is `<cluster>-<firstNumber>`. */
+  /** Ordinal of the first member, which is named `<cluster>-<firstNumber>`. */
   firstNumber: 0 | 1;
   /** The most members that a cluster can have. */
   mostMembers: number;
-  /** Labels beside Quorate's own, for users of an API that has them; `member` is the name of the member, if it is one's. */
+  /** Extra labels that users of a compatible API expect. `member` is set for a member's objects. */
   labels?(cluster: ClusterName, member: string | undefined): Record<string, string>;
-  /** Where this API is that of another operator: the labels by which the pods of a cluster are found that it has made. */
+  /** For another operator's API: the labels that select the pods created by that operator. */
   formerLabels?(cluster: ClusterName): Record<string, string>;
-  /** Where users of this API read the version of a pod: an annotation beside Quorate's own. */
+  /** An extra annotation in which users of this API expect the pod's version. */
   versionAnnotation?: string;
   template(spec: Spec): Template;
   /**
-   * Members are numbered without gaps, and a number is used again, as in a StatefulSet. Else none ever is: `situations/voting.ts`
-   * goes with that, as `starting` and `stopping` of `situations/order.ts` do with this.
+   * Ordinals have no gaps and are reused, as in a StatefulSet: use situations/ordered-set.ts. Otherwise they are never
+   * reused: use situations/quorum.ts.
    */
   isGapless?: true;
-  /** Members begin empty also where the cluster begins with a backup. Its runbook sees to that, by `fill` of its `copying`. */
+  /** Members start empty even in a restore. The runbook then loads the backup through `copying.fill`. */
   isLoaded?: true;
-  /** The names of the members that an answer of one lists, where a database keeps such a list; `undefined` where it tells none. */
+  /** The member names in this member's membership list. `undefined` if it reports none. */
   listed?(said: Said): string[] | undefined;
-  /** Whether a member that says this serves; it must be ready for Kubernetes as well. If absent, that is enough. */
+  /** Whether the member is available, in addition to pod readiness. If absent, readiness suffices. */
   serves?(said: Said): boolean;
-  /** Whether a member that says this runs on without room for its data. Most databases end then, and their last words tell. */
+  /** Whether a running member is out of disk space. Most databases exit instead, with a termination message. */
   lacksRoom?(said: Said): boolean;
-  /** In the words of a member that answers and does not serve. */
+  /** Why a responding member is unavailable, in its own words. */
   whyNotServing?(said: Said): string | undefined;
-  /** What a person does when a member refuses Quorate's login. */
+  /** What the user should do if a member rejects Quorate's login. */
   restoreLogin?: string;
-  /** How many of so many members must serve for the database to: `majorityOf`, where they vote. If absent, one. */
+  /** Minimum available members for the database to serve: `majorityOf` if they vote. Defaults to 1. */
   needed?(members: number): number;
-  /** What a member is in the database's own word, e.g. "leader". */
+  /** The member's role in the database's own term, e.g. "leader". */
   role?(said: Said): string | undefined;
-  /** How the member of that name stands to the others, by what it and all of them have said. */
+  /** The member's replication link, from its own answer and those of all members. */
   tie?(said: Said, name: string, all: Record<string, Said>): Tie;
-  /** Whether a running member can take this text of `config` for the one before. Else its pod is made again, in order. */
+  /**
+   * Whether a running member can apply this `config` change online. Otherwise its pod is recreated in a rolling
+   * update.
+   */
   takes?(text: string, before: string): boolean;
   /** How the process of a member is started. */
   process(member: NewMember<Spec, Start>): MemberProcess;
 }
 
-/** What the members of a cluster have in common, as its spec asks for it. */
+/** What the spec prescribes for all members of a cluster. */
 export interface Template {
-  /** How many there are to be. */
+  /** Desired number of members. */
   members: number;
-  /** Where they are not all alike, see groups.ts. */
+  /** For members that are not all alike, see spec/groups.ts. */
   groups?: Groups | undefined;
-  /** That of the one member that this is for. */
+  /** The group, in a template for a single member. */
   group?: string | undefined;
-  /** As a number alone, e.g. "3.4.23". */
+  /** A bare version number, e.g. "3.4.23". */
   version: string;
   imageOf(version: string): string;
-  /** Nothing of the cluster is touched. */
+  /** Reconciliation is paused. */
   paused: boolean;
-  /** Where members listen, by the name of the port. Clients come to `client`. */
+  /** Listening ports by name. Clients connect to `client`. */
   ports: { client: number; [port: string]: number };
   /**
-   * Roles that clients look for, e.g. `primary`: a service `<cluster>-<role>` leads to the members that have it by their
-   * label, see roles.ts. The first is where they can write.
+   * Roles such as `primary`. Each gets a Service `<cluster>-<role>` that selects by label, see objects/role-labels.ts.
+   * The first role accepts writes.
    */
   roles?: string[];
-  /** How its URI begins, for applications; the engine's name if absent. */
+  /** Scheme of the connection URI. Defaults to the engine's name. */
   scheme?: string;
-  /** Whose password it is that clients need, where they need one. */
+  /** The user that clients authenticate as, if any. */
   user?: string;
-  /** The database that applications find there, where there is one for them. */
+  /** The application database, if any. */
   database?: string;
-  /** How its URI ends, e.g. `replicaSet=rs0`. */
+  /** Query string of the connection URI, e.g. `replicaSet=rs0`. */
   options?: string;
-  /** By which of these clients speak TLS. If absent, the beginning of the URI says it. */
+  /** The URI option that enables TLS. If absent, the scheme does. */
   tlsOption?: string;
-  /** Where clients come to that speak TLS, if the port `client` is for others alone. */
+  /** The TLS client port, if `client` is plaintext only. */
   tlsPort?: number;
-  /** Clients come to `tlsPort` instead of here from now on, and may come to both as yet. Applications are told when members `areReady`. */
+  /**
+   * The old port, still open while clients migrate to `tlsPort`. Applications get the new port once the members
+   * `areReady`.
+   */
   portBefore?: { port: number; areReady: boolean };
   pod: PodSpec;
-  /** The spec of each member's claim. Without it a member's data is lost with its pod. */
+  /** Each member's PVC. Without it, the data is lost with the pod. */
   claim?: ClaimSpec | undefined;
-  /** How long claims stay when the cluster is deleted, e.g. "12h"; a day if absent. */
+  /** PVC retention after the cluster is deleted, e.g. "12h". Defaults to one day. */
   keepAfterDelete?: string | undefined;
-  /** How long a member on a NotReady node is waited for, e.g. "1h" or "never", see nodes/replace.ts. */
+  /** How long to wait for a member on a NotReady node, e.g. "1h" or "never". See nodes/replace.ts. */
   replaceAfter?: string | undefined;
   /**
-   * The database's own settings, as the text that a member finds in its variable `SETTINGS` whenever it starts, and where they
-   * stand in the spec. A changed text reaches running members, see `takes`.
+   * The database's configuration and its path in the spec. A member reads the text from `SETTINGS` at every start.
+   * Changes also reach running members, see `takes`.
    */
   config?: { path: string; text: string };
   /**
-   * Clients and members need a password: that of this Secret, or one that is made. `members`: these have another one; or `only` they
-   * need one, and Quorate.
+   * Enables password authentication, from this Secret or generated. `members` gives the members a separate password.
+   * With `only`, just the members and Quorate need one.
    */
   password?: { secret?: string | undefined; members?: true | 'only' } | undefined;
-  /** Users beside the one of every cluster, and databases of theirs, see access.ts. */
+  /** Additional users and their databases, see auth/users.ts. */
   users?: User[] | undefined;
   databases?: Database[] | undefined;
   /** Its backups, as its spec asks for them. */
   backup?: ClusterBackup | undefined;
-  /** How members speak TLS, if they do; who sets it puts it among the `settings`, too. */
+  /** If you set this, also add it to `settings`. */
   tls?: MemberTls | undefined;
-  /** The spec asks for no TLS, and applications are told so as soon as all members take them without: before these turn, and not after. */
+  /**
+   * TLS is being disabled. Applications switch to plaintext as soon as all members accept it, before the members drop
+   * TLS.
+   */
   leavesTls?: boolean;
-  /** Members take clients with and without TLS while they turn. Applications are told to come with it only while all members have it. */
+  /**
+   * Members accept TLS and plaintext during the migration. Applications are directed to TLS only while all members
+   * have it.
+   */
   tellsTlsLast?: boolean;
-  /** Quorate itself makes their certificate. `domain`: that of the Kubernetes cluster, e.g. "cluster.local". */
+  /** Quorate issues the certificate. `domain` is the Kubernetes cluster domain, e.g. "cluster.local". */
   issuesFor?: { domain: string } | undefined;
-  /** Clients reach members that Kubernetes does not find ready, too. */
+  /** Clients also reach pods that are not ready. */
   leadsToUnready?: boolean;
-  /** How clients outside the Kubernetes cluster reach members, and the port where these listen for them, see external.ts. */
+  /** External access and the port that members listen on for it, see objects/external-services.ts. */
   external?: (ExternalAccess & { port: number }) | undefined;
-  /** Where they reach the one member that this is for, once that is known. */
+  /** The external address, once known, in a template for a single member. */
   externalAddress?: string;
-  /** What else a pod is made with, by its path in the spec. */
+  /** Other inputs of the pod, by their path in the spec. */
   settings?: Record<string, unknown>;
-  /** Where the spec says so, for people. */
+  /** Spec paths, for messages. */
   paths: { version: string; image: string; variables: string; claim: string; certificates?: string };
 }
 
 export interface Groups {
-  /** The group of each member that is wanted, in the order in which they are made. */
+  /** The group of each desired member, in creation order. */
   wanted: string[];
-  /** All groups, each with what its members have in place of what the template says. */
+  /** Each group's overrides of the template. */
   own: Record<string, Partial<Pick<Template, 'pod' | 'claim'>>>;
-  /** Each group has a copy of the others' data, as racks do. So groups are kept apart, and not the members of one. */
+  /**
+   * The groups replicate each other, like racks. Anti-affinity then separates groups, not the members of one group.
+   */
   areCopies?: true;
-  /** Clients come to the members of this group alone. */
+  /** Clients connect only to this group. */
   forClients?: string;
 }
 
@@ -163,43 +177,42 @@ export interface NewMember<Spec, Start> {
   template: Template;
   number: number;
   name: string;
-  /** How it begins where its data folder is empty. */
+  /** How the member bootstraps if its data directory is empty. */
   start: Start;
-  /** When somebody asked for the backup that it begins with, if it does, in milliseconds since 1970. */
+  /** When its restore was requested, if any, in Unix milliseconds. */
   restoreAskedAtMs?: number | undefined;
 }
 
 export interface MemberProcess {
-  /** The command and its arguments; what the image runs where it is absent. */
+  /** Defaults to the image's command. */
   command?: string[];
-  /** Come before those that the spec asks for. */
+  /** Placed before the variables from the spec. */
   variables?: object[];
   /**
-   * What it finds in its variable `FIRST_START` until it has begun. Afterwards that is empty: a member whose volume was emptied while
-   * its pod stayed has forgotten for what it has voted, and must not begin as if it were new.
+   * The value of `FIRST_START` until the member has bootstrapped, and empty afterwards. A member whose volume was
+   * wiped under a surviving pod has forgotten its votes, and must not bootstrap as a new one.
    */
   firstStart?: string;
   /** Where it keeps its data. */
   dataFolder: string;
-  /** Secrets that it finds as files, by their folder. They are replaced there when the Secret changes. */
+  /** Secrets to mount, by directory. The files follow changes of the Secret. */
   secrets?: Record<string, string>;
-  /** A program in its pod does what Quorate cannot do from outside, see `commandAnnotation`. */
+  /** A program in the pod runs commands that Quorate cannot run remotely, see `commandAnnotation`. */
   takesCommands?: true;
-  /** Its database keeps copies in different zones: the script that starts it reads its own by `readZone`, see zone.ts. */
+  /** The database is zone-aware. Its start script reads the zone with scripts/read-zone.sh. */
   learnsZone?: true;
-  /** It has the network of its node. */
   hasHostNetwork?: true;
   /** Probes, as in a container. */
   readinessProbe?: object;
   startupProbe?: object;
   livenessProbe?: object;
   /**
-   * Where it begins with a backup: what makes a data folder of the files of it, with the programs of its own image. They are
-   * in `backup` below the data folder. Absent where the engine's `copying.settle` does it all.
+   * Command that builds the data directory from the backup files in its subdirectory `backup`, using the member's
+   * image. Omit it if `copying.settle` does everything.
    */
   restore?: string[];
-  /** What runs in its container before it is told to end (`preStop`). */
+  /** The `preStop` hook. */
   beforeEnd?: string[];
-  /** How long it may take to end in order, in seconds. */
+  /** The termination grace period. */
   endsWithinSeconds?: number;
 }

@@ -3,67 +3,72 @@ import { sortedJson } from '../reconciler/digest.ts';
 import { certificateFiles } from './tls/certificates.ts';
 
 /**
- * The notes of a cluster: what must be remembered even if every pod, claim and service is deleted by hand.
- * They live in an annotation of the custom resource, because deleting that is deleting the cluster. Each change
- * of them is written before what it allows is done.
+ * Persisted operator state, which must survive the deletion of every pod, PVC and Service. It is an annotation of the
+ * custom resource, so it lives as long as the cluster. Each change is written before the action that it permits.
  */
 export const notesAnnotation = 'quorate.io/notes';
 
-/** On the resource: to the data of this version a person wants to go back, whatever was written since. */
+/** Requests a rollback to this version's data, discarding later writes. */
 export const backToAnnotation = 'quorate.io/back-to';
 
-/** Far more than are ever given, and far less than member names can hold: what is higher was not written by us. */
+/** Far above any real ordinal, and far below what fits in a member name. Quorate never writes a higher value. */
 export const storedNumber = z.number().int().min(0).max(99_999_999);
 
 /** The fields that the shared part reads. An engine declares its own in `Rules.state`. */
 const notesSchema = z.object({
-  /** How many members the cluster began with. While it has not formed, 0 means that it is to begin anew, after `lastNumber`. */
+  /**
+   * The initial member count. Before the cluster has formed, 0 means bootstrap again, with ordinals after
+   * `lastNumber`.
+   */
   seeds: storedNumber,
-  /** The group of each of them, where members are in groups. */
+  /** The group of each initial member. */
   seedGroups: z.array(z.string()).optional(),
-  /** The highest member number ever given. A number is never given twice. */
+  /** The highest ordinal ever assigned. None is assigned twice. */
   lastNumber: storedNumber,
-  /** True once they have formed a cluster: from then on no member is ever started as a new cluster. */
+  /** Once true, no member ever bootstraps a new cluster. */
   formed: z.boolean(),
-  /** It has formed, or will, before the backup is brought in that it begins with. Clients find nobody until that is done. */
+  /** A logical restore is pending. Clients cannot reach the cluster until it completes. */
   loading: z.literal(true).optional(),
-  /** The version that members are started with, so that no pod made in passing is an upgrade nobody decided. */
+  /** The version that members start with, so that recreating a pod never upgrades it by accident. */
   version: z.string(),
-  /** The last `spec.config` with which the cluster was healthy, as JSON, see working-config.ts. */
+  /** The last `spec.config` with which the cluster was healthy, as JSON. See situations/config-rollback.ts. */
   workingConfig: z.string().optional(),
-  /** The digest of a later one that did not work, and why. */
+  /** The digest of a later config that failed, and why. */
   refusedConfig: z.object({ attempt: z.string(), why: z.string() }).optional(),
-  /** When the latest backup was due that its schedule has asked for, in milliseconds since 1970. */
+  /** Scheduled time of the last requested backup, in Unix milliseconds. */
   backedUpAtMs: z.number().int().optional(),
-  /** When it was last asked to prove that a backup can be restored. */
+  /** When the last drill was requested. */
   drilledAtMs: z.number().int().optional(),
-  /** While members still run another version than that: the version that they are brought from. */
+  /** The previous version, while an upgrade is in progress. */
   upgradingFrom: z.string().optional(),
-  /** Members may list each other under addresses where TLS is spoken, with this certificate. */
+  /** Members may list each other under TLS addresses, with this certificate. */
   tls: certificateFiles.optional(),
-  /** Who votes, where members without a majority cannot say so: their names. */
+  /** The voters' names, for databases that cannot report them without quorum. */
   voters: z.array(z.string()).optional(),
-  /** Where a database elects nobody: whom Quorate lets lead. */
+  /** The primary that Quorate chose, for databases without elections. */
   leader: z
     .object({
       name: z.string(),
-      /** The uid of the claim that has its data. In another one of that name there is nothing. */
+      /** The uid of its PVC. Another PVC with the same name does not have its data. */
       claim: z.string(),
-      /** The processes that may have confirmed writes to it, by the names of their members: all that were told to follow it. */
+      /**
+       * The process of each replica that was pointed at this primary, by member name. Any of them may have
+       * acknowledged writes.
+       */
       followers: z.record(z.string(), z.string()),
       /**
-       * Names what those have in common who have all its data. Somebody else may take over only while this is here: the leader
-       * then takes no writes without a copy.
+       * Identifies the replication history shared by the members that have all its data. Failover is allowed only
+       * while this is set, because the primary then accepts no unreplicated writes.
        */
       history: z.string().optional(),
-      /** The member that it is handing over to: either of them may lead by now. */
+      /** The target of a switchover in progress. Either member may be the primary by now. */
       heir: z.string().optional(),
       /**
-       * So many of the followers have each write that was confirmed, where one of them need not be enough. Absent where nobody may
-       * take over.
+       * How many followers have each acknowledged write, if more than one may be required. Absent if failover is not
+       * allowed.
        */
       copies: z.number().int().min(1).optional(),
-      /** How many were promoted up to this one, where each begins a line of its own. */
+      /** The primary's timeline, for databases that start a new one at each promotion. */
       timeline: z.number().int().min(1).optional(),
     })
     .optional(),
@@ -76,7 +81,7 @@ export type NotesFact =
   | { state: 'recorded'; notes: Notes }
   | { state: 'damaged'; text: string };
 
-/** Notes of a cluster that began with more members than its kind can have were not written by us. */
+/** Rejects state with more initial members than the kind allows. Quorate cannot have written it. */
 export function parseNotes(
   text: string | undefined,
   mostMembers: number,
@@ -93,15 +98,15 @@ export function parseNotes(
   return { state: 'damaged', text };
 }
 
-/** The numbers of the members that a cluster begins with, which has not formed: the last that were given. */
+/** The ordinals of the initial members of an unformed cluster: the last ones assigned. */
 export const seedNumbers = ({ seeds, lastNumber }: Notes): number[] =>
   Array.from({ length: seeds }, (_, index) => lastNumber - seeds + 1 + index);
 
-/** Whether it is noted with whom the cluster begins. */
+/** Whether the initial members are recorded. */
 export const hasBegun = (notes: Notes | undefined): boolean =>
   notes !== undefined && (notes.formed || notes.seeds > 0);
 
-/** Whether clients may come. Before that, nobody was promised anything. */
+/** Whether clients may connect. Before that, no write was acknowledged. */
 export const isOpen = (notes: Notes | undefined): boolean => notes?.formed === true && !notes.loading;
 
 export const formatNotes = (notes: Notes): string => sortedJson(notes);

@@ -15,50 +15,53 @@ import { type Cluster, memberName, memberNumber } from './names.ts';
 import type { Rules, Template } from './rules.ts';
 import type { Notes } from './state.ts';
 
-/** Everything a situation may look at: the facts of a cluster that exists and whose objects could be read. */
+/** The input of every situation: the state of an existing cluster whose objects could be read. */
 // biome-ignore lint/suspicious/noExplicitAny: see `Rules`
 export interface World<Spec = any, Said = any, Stored extends Notes = Notes> {
   rules: Rules<Spec, Said>;
   spec: Spec;
-  /** As the spec asks for it, but for the version, which is the recorded one: a changed one is a decision of its own. */
+  /** From the spec, but with the recorded version. A version change is a separate decision. */
   template: Template;
   wantedVersion: string;
   facts: Facts<Said>;
   resource: ResourceFact;
   cluster: Cluster;
-  /** What is recorded; `undefined` before the first member. */
+  /** The persisted state. `undefined` before the first member. */
   notes: Stored | undefined;
-  /** Pods, claims, services and disruption budgets that this very resource owns, sorted by name. */
+  /** Pods, PVCs, Services and PDBs owned by this resource's uid, sorted by name. */
   pods: PodFact[];
   claims: ClaimFact[];
   services: ServiceFact[];
   budgets: ShapedFact<BudgetShape>[];
-  /** The names of the members that members tell of. */
+  /** The names in the members' own membership lists. */
   listed: string[];
   /** The members that the PDB does not cover, so that the drain of their node can end. */
   drainable?: string[];
   nowMs: number;
 }
 
-/** What a situation decides. Without steps it waits for an event or for `requeueAfterMs`. */
+/** A decision without steps waits for an event or for `requeueAfterMs`. */
 export interface Decided {
   message: string;
-  /** The members and objects that the message is about, beside the subjects of the steps. */
+  /** Affected members and objects, in addition to the steps' subjects. */
   about?: string[];
   steps?: Step[];
   requeueAfterMs?: number;
-  /** When something is to be done because of the time alone, in milliseconds since 1970. */
+  /** When the next time-based action is due, in Unix milliseconds. */
   dueAtMs?: number;
   blocked?: Blocked;
 }
 
-/** One named situation: decides, or answers `undefined` when the world is not in it. */
+/** One runbook rule. It returns `undefined` if it does not apply. */
 export interface Situation<Where = World> {
   reason: string;
   decide(world: Where): Decided | undefined;
 }
 
-/** Decides as the first one does; where that only waits, it does what the first of the others would that applies. */
+/**
+ * Uses the first situation's decision. If that only waits, it takes the steps of the first other situation that
+ * applies.
+ */
 export const meanwhile = <Where>(
   { reason, decide }: Situation<Where>,
   ...others: Situation<Where>[]
@@ -103,7 +106,7 @@ export function worldOf<Spec, Said>(
   };
 }
 
-/** Another password is taken as other settings are, so its version stands among them. */
+/** A password change rolls out like a settings change, so its version is part of the settings. */
 function withPassword(template: Template, { password }: Facts): Template {
   const { config } = template;
   if (!config || !password?.ok || !password.value) return template;
@@ -119,33 +122,33 @@ export function owned<Fact extends OwnedFact>(answer: Answer<Fact[]>, uid: strin
 
 export const byName = (a: { name: string }, b: { name: string }): number => (a.name < b.name ? -1 : 1);
 
-/** The highest member number that was given or is seen anywhere. */
+/** The highest ordinal ever assigned or observed. */
 export function highestNumber(world: World): number {
   const { pods, facts, listed, cluster, notes, rules } = world;
-  // Also claims that are put aside have their names.
+  // Retained PVCs still occupy their names.
   const claims = facts.claims.ok ? facts.claims.value : [];
   const names = [...pods.map(({ name }) => name), ...claims.map(({ name }) => name), ...listed];
   const numbers = names.flatMap((name) => memberNumber(cluster.name, name) ?? []);
   return Math.max(rules.firstNumber - 1, notes?.lastNumber ?? -1, lastNumberOfServices(world), ...numbers);
 }
 
-/** The numbers of the members that are wanted, where they are numbered without gaps. */
+/** The desired ordinals, for gapless numbering. */
 export const wantedNumbers = ({ rules, template }: World): number[] =>
   Array.from({ length: template.members }, (_, index) => rules.firstNumber + index);
 
-/** Their names. Where numbers have gaps, those of all members that are here or have their data. */
+/** The desired member names. If ordinals can have gaps, all members that exist or have data. */
 export const wantedNames = (world: World): string[] =>
   world.rules.isGapless
     ? wantedNumbers(world).map((number) => memberName(world.cluster.name, number))
     : [...new Set([...world.pods, ...world.claims.filter(isKept)].map(({ name }) => name))];
 
-/** Their numbers, in order. */
+/** Their ordinals, sorted. */
 export const memberNumbers = (world: World): number[] =>
   wantedNames(world)
     .flatMap((name) => memberNumber(world.cluster.name, name) ?? [])
     .sort((a, b) => a - b);
 
-/** The highest member number ever given, as the headless service says; -1 where it says none. */
+/** The highest ordinal ever assigned, as recorded on the headless Service. -1 if there is none. */
 export const lastNumberOfServices = ({ services }: Pick<World, 'services'>): number =>
   Math.max(-1, ...services.map(({ lastNumber = -1 }) => lastNumber));
 
@@ -159,7 +162,7 @@ export const claimOf = (
   number: number,
 ): ClaimFact | undefined => claims.find(({ name }) => name === memberName(cluster.name, number));
 
-/** The claim of the member that runs in this pod, whether the pod uses it or not. */
+/** The member's PVC, whether or not the pod mounts it. */
 export const claimOfPod = (world: Pick<World, 'claims' | 'cluster'>, pod: PodFact): ClaimFact | undefined =>
   claimOf(world, memberNumber(world.cluster.name, pod.name) ?? 0);
 

@@ -11,7 +11,7 @@ import { isTooDeep, whyUnfit } from './spec-limits.ts';
  */
 export const acceptedSpecAnnotation = 'quorate.io/accepted-spec';
 
-/** Other kinds have nothing to heal. They keep a copy only while they require approval. */
+/** Other kinds have nothing to heal, so they keep a copy only while they require approval. */
 export const isDatabase = ({ margin }: Planner): boolean => margin !== undefined;
 
 /** The spec with its defaults; `undefined` if the schema refuses it. */
@@ -36,7 +36,7 @@ export function withAcceptedSpec(planner: Planner, resource: KubeObject): KubeOb
   return spec === undefined ? undefined : { ...resource, spec };
 }
 
-/** What the record says of an edit in whose place the accepted spec is reconciled. */
+/** The record of a refused edit, while the accepted spec is reconciled instead. */
 export const refusedEdit = (
   reason: string,
   evidence: string,
@@ -51,7 +51,7 @@ export const refusedEdit = (
   },
 });
 
-/** The same for a spec that is too large or does not match the schema; `undefined` if it is valid. */
+/** As `refusedEdit`, for a spec that is too large or fails the schema. `undefined` if it is valid. */
 export function invalidEdit({ resource }: Planner, spec: unknown): Approval | undefined {
   const unfit = whyUnfit(spec);
   if (unfit !== undefined) return refusedEdit('SpecUnfit', unfit, 'shorten the named field');
@@ -59,11 +59,10 @@ export function invalidEdit({ resource }: Planner, spec: unknown): Approval | un
   return error && refusedEdit('InvalidSpec', problemsOf(error));
 }
 
-/** Whether the resource's own spec is the accepted one. */
 export const isAccepted = ({ metadata, spec = {} }: KubeObject): boolean =>
   metadata.annotations?.[acceptedSpecAnnotation] === sortedJson(spec);
 
-/** The annotations that make its spec the accepted one. */
+/** The annotations that mark the current spec as accepted. */
 export const accepting = ({ spec = {} }: KubeObject): Record<string, string> => ({
   [acceptedSpecAnnotation]: sortedJson(spec),
   [formatAnnotation]: String(stateFormat),

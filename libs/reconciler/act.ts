@@ -4,9 +4,8 @@ import type { Decision, StepRecord } from './decision.ts';
 import { withoutSecrets } from './quoted-secrets.ts';
 
 /**
- * Runs the steps in order and stops at the first whose precondition no longer holds, or which fails, unless that is
- * independent: what comes after it was planned for a world that is no more. The rest is recorded as skipped.
- * Who refuses a step may quote a secret of what the pass knows.
+ * Runs the steps in order. A failed precondition or an error invalidates the rest of the plan, which is recorded as
+ * skipped. An independent step may fail without that effect. Error messages can quote secrets, so they are scrubbed.
  */
 export async function act(
   engine: Engine,
@@ -48,7 +47,7 @@ export function checkHeld(signal: AbortSignal): void {
   if (signal.aborted) throw new QuorateError('TASK_LOST', messageOf(signal.reason), {}, signal.reason);
 }
 
-/** What ended a pass or a step. Whatever is thrown after the task was lost is thrown because of that. */
+/** Any error thrown after the task lock was lost is attributed to that loss. */
 export function describeFailure(error: unknown, signal: AbortSignal): NonNullable<Decision['error']> {
   try {
     checkHeld(signal);

@@ -27,7 +27,7 @@ export const approvalAnnotations = {
 export const requiresApproval = ({ metadata }: KubeObject): boolean =>
   metadata.annotations?.[approvalAnnotations.approval] === 'required';
 
-/** Whether the spec must be accepted before anything is done for it. A deletion, a pause and an invalid spec need not. */
+/** Whether the spec needs approval first. A deletion, a pause and an invalid spec do not. */
 function isPending(planner: Planner, resource: KubeObject): boolean {
   if (!requiresApproval(resource) || resource.metadata.deletionTimestamp !== undefined) return false;
   const wanted = parsed(planner, resource['spec']) as { paused?: boolean } | undefined;
@@ -42,7 +42,7 @@ export function inForce(planner: Planner, resource: KubeObject): KubeObject {
   return (isHeld && withAcceptedSpec(planner, resource)) || resource;
 }
 
-/** Covers what the steps follow from: the accepted spec, the edited one, and which members serve. */
+/** Hashes the inputs of the plan: the accepted spec, the edited spec, and which members are available. */
 export function planHash(planner: Planner, resource: KubeObject, facts: unknown): string {
   const accepted = acceptedSpec(planner, resource);
   const { of = 0, away = [] } = planner.margin?.(facts) ?? {};
@@ -59,14 +59,13 @@ export function approveCommand({ resource }: Planner, { metadata }: KubeObject, 
   return `kubectl annotate ${object} --overwrite ${approvalAnnotations.approvedPlan}=${hash}`;
 }
 
-/** What a reconcile does about approval. */
 export interface Ruling {
   approval: Approval;
-  /** In place of the steps of the plan. Absent if these may run. */
+  /** Replaces the plan's steps. Absent if those may run. */
   steps?: Step[];
 }
 
-/** `plan` is that for `inForce(resource)`. `undefined` if approval has no part in this reconcile. */
+/** `plan` is the plan for `inForce(resource)`. Returns `undefined` if approval does not apply. */
 export function rule(planner: Planner, resource: KubeObject, facts: unknown, plan: Plan): Ruling | undefined {
   const { annotations = {}, deletionTimestamp } = resource.metadata;
   // It would be out of date if approval were required again.
@@ -91,14 +90,14 @@ export function rule(planner: Planner, resource: KubeObject, facts: unknown, pla
   return accepted === undefined ? { approval, steps: [] } : { approval };
 }
 
-/** The cluster is as its spec says. A healthy one may still have upkeep to do, e.g. after an upgrade of Quorate. */
+/** The cluster matches its spec. It may still have maintenance steps, e.g. after a Quorate upgrade. */
 function isInPlace({ reason, steps, blocked, status }: Plan): boolean {
   const inProgress: Record<string, string> = { Scaling: 'True', Upgrading: 'True', SpecApplied: 'False' };
   const isMoving = status?.conditions.some(({ type, status: held }) => inProgress[type] === held) ?? true;
   return (reason === 'Healthy' || steps.length === 0) && blocked === undefined && !isMoving;
 }
 
-/** The step's arguments are the annotations to write. The approval is used up by it. */
+/** The step's arguments are the annotations to write. It consumes the approval. */
 const accept = (spec: string | null, why: string): Step => ({
   step: 'acceptSpec',
   why,

@@ -1,6 +1,6 @@
 import type { Decision } from './decision.ts';
 
-/** What the spans of a trace say of a decision: names and codes, nothing of what the pass saw, and no message. */
+/** Span attributes hold only names and codes, never facts or messages. */
 export function attributesOf({ id, kube, key, engine, plan, error }: Decision): Record<string, string> {
   return {
     'quorate.kube': kube,

@@ -2,19 +2,18 @@ import { catalogue, type ErrorCode } from '../errors/catalogue.ts';
 import type { Blocked } from './contract.ts';
 import { type Decision, failsLastingly } from './decision.ts';
 
-/** What stands in a cluster's way, under a word for it; or that nothing does. */
+/** Whether a cluster is blocked, and the reason. */
 export type Standing = { reason: string; blocked: Blocked } | 'free';
 
 type Failure = NonNullable<Decision['error']>;
 
-/** The reason of what fails, and is tried again and again. */
+/** The reason for an error that persists across retries. */
 export const failing = 'Failing';
 
 export const approvalRequired = 'ApprovalRequired';
 
 /**
- * Whether the cluster is blocked, by a rule of its plan or by an answer that no retry changes; `undefined` when
- * this pass could not tell. Pure.
+ * Whether a plan rule or a non-retryable error blocks the cluster. `undefined` if this reconcile could not tell. Pure.
  */
 export function standingOf(decision: Decision): Standing | undefined {
   const { plan, approval, error } = decision;
@@ -29,7 +28,7 @@ export function standingOf(decision: Decision): Standing | undefined {
   return error || !plan?.status ? undefined : 'free';
 }
 
-/** Who does not let the write through that a pass needs, by the error's code. */
+/** What rejected a write, by error code. */
 const refusals: Partial<Record<ErrorCode, { reason: string; rule: string }>> = {
   KUBE_QUOTA_EXCEEDED: {
     reason: 'QuotaExceeded',
@@ -53,7 +52,7 @@ const refusals: Partial<Record<ErrorCode, { reason: string; rule: string }>> = {
   },
 };
 
-/** What an error says to people, where trying again alone does not help; what already runs goes on meanwhile. */
+/** Explains an error that retrying cannot fix. Running members are unaffected. */
 function refusalOf(error: Failure): Standing | undefined {
   const { code, message, retryable } = error;
   const refusal = refusals[code as ErrorCode];
@@ -65,7 +64,7 @@ function refusalOf(error: Failure): Standing | undefined {
   return { reason, blocked: { rule, evidence: message, action: actionFor(error) } };
 }
 
-/** A record of another version may tell of an error that this one does not know. */
+/** A record from another version can have an unknown error code. */
 function actionFor({ code, help: own }: Failure): string {
   const help =
     own ?? (catalogue[code as ErrorCode] as { help: string } | undefined)?.help ?? 'Read the evidence.';

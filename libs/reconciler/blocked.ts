@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
-/** By this annotation of its resource, a person accepts what a cluster has lost for good. Its value names that, and nothing else. */
+/** With this annotation, a user accepts a permanent loss. The value must name exactly that loss. */
 export const acceptLossAnnotation = 'quorate.io/accept-loss';
 
-/** Why a plan does not go on. */
+/** Why a plan cannot proceed. */
 export const blockedSchema = z.object({
   rule: z.string().describe('The rule that blocks progress.'),
   evidence: z.string().describe('What Quorate observed.'),
@@ -17,7 +17,7 @@ export const blockedSchema = z.object({
     ),
 });
 
-/** The same as it stands in the status, and of what is only planned, in `quorate plan`. */
+/** As shown in the status and by `quorate plan`. */
 export const standingBlock = blockedSchema.extend({
   since: z.string().describe('When the cluster became blocked for this reason.'),
 });
@@ -25,7 +25,7 @@ export const standingBlock = blockedSchema.extend({
 export type Blocked = z.infer<typeof blockedSchema>;
 export type StandingBlock = z.infer<typeof standingBlock>;
 
-/** The most characters of an event's message that the Kubernetes API takes. */
+/** The Kubernetes API's length limit for an Event message. */
 const longestText = 1024;
 
 const order = ['rule', 'evidence', 'since', 'action'] as const;
@@ -37,7 +37,7 @@ const labels: Record<(typeof order)[number], string> = {
   action: 'What you can do',
 };
 
-/** One line with all four parts. Where it would be too long for an event, the evidence gives way. */
+/** All four parts on one line. The evidence is truncated to fit an Event. */
 export function blockedText(parts: StandingBlock): string {
   const line = (evidence: string) =>
     order.map((part) => `${labels[part]}: ${part === 'evidence' ? evidence : parts[part]}.`).join(' ');
@@ -46,6 +46,6 @@ export function blockedText(parts: StandingBlock): string {
   return excess <= 0 ? whole : line(`${parts.evidence.slice(0, -excess - 1)}…`);
 }
 
-/** Each part on a line of its own, for terminals. */
+/** One part per line, for terminals. */
 export const blockedLines = (parts: StandingBlock): string[] =>
   order.map((part) => `${labels[part]}: ${parts[part]}`);

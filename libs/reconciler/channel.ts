@@ -1,25 +1,25 @@
 import type { ObjectMeta } from '../kube/object.ts';
 
 /**
- * Two releases of Quorate, e.g. the present version and the next, share no lock. So a resource says which of them holds it, and only
- * the holder changes that, in a pass that does nothing else: no other pass of the holder runs then. It does so only after the other one
- * has asked, so that nothing is handed to a release that is not there. Pure.
+ * Two Quorate releases share no lock, so each resource names the release that holds it. Only the holder changes that,
+ * in a reconcile that does nothing else. It waits for the other release to ask, so a resource is never handed to a
+ * release that is not running. Pure.
  */
 
 export const mainChannel = 'main';
 
-/** By this label a person chooses the release. */
+/** Users select the release with this label. */
 export const channelLabel = 'quorate.io/channel';
 export const heldByAnnotation = 'quorate.io/held-by';
 const askedByAnnotation = 'quorate.io/asked-by';
 
 export interface Elsewhere {
   why: string;
-  /** The annotations that bring the resource nearer to its release; `null` takes one off. */
+  /** Annotations for the next stage of the handover. `null` removes one. */
   handOver?: Record<string, string | null>;
 }
 
-/** `undefined` where the release of this channel is to look after the resource. */
+/** `undefined` if this channel's release manages the resource. */
 export function elsewhere(channel: string, { labels, annotations }: ObjectMeta): Elsewhere | undefined {
   const wanted = labels?.[channelLabel] || mainChannel;
   const holder = annotations?.[heldByAnnotation] || mainChannel;

@@ -12,113 +12,111 @@ export type { ResourceDefinition } from '../kube/definition.ts';
 export type { Blocked } from './blocked.ts';
 
 /**
- * The contract of an engine: the knowledge of one application as data and functions.
- *
- * A pass runs them in this order: `observe` gathers facts, `plan` decides, the steps of the plan act. Only
- * `observe` and the steps may do I/O; `plan` is pure, so that a recorded decision can be replayed:
- * plan(recorded facts) equals the recorded plan for the same `version` of the engine.
+ * The engine contract. A reconcile calls `observe` for facts, then `plan`, then the plan's steps. Only `observe` and
+ * steps may do I/O. `plan` is pure, so that recorded facts replay to the recorded plan for the same engine `version`.
  */
 export interface Engine<Spec = unknown, Facts = unknown> {
-  /** The first part of every key: the name of its folder in libs/engines. */
+  /** The first part of every key, and the folder name in libs/engines. */
   name: string;
-  /** Whoever changes what `plan` decides for the same facts raises it: a replay then says which version decided so. */
+  /** Increment it when `plan` decides differently for the same facts. Replay reports it. */
   version: number;
   resource: ResourceDefinition & { spec: z.ZodType<Spec> };
-  /** The kinds of object it makes; the watcher follows them by Quorate's labels. */
+  /** The object kinds that it creates. The watcher selects them by Quorate's labels. */
   owned: ResourceType[];
   /** The kinds of other engines whose resources its steps create. */
   creates?: ResourceDefinition[];
   observe(context: ObserveContext): Promise<Facts>;
-  /** The fields of the spec that hold commands which `observe` runs in pods. An edit of them is not run before it is applied. */
+  /** Spec fields with commands that `observe` runs in pods. Edited commands never run before the edit is applied. */
   commandFields?: string[];
-  /** `spec` is `undefined` where the resource is gone. */
+  /** `spec` is `undefined` if the resource no longer exists. */
   plan(spec: Spec | undefined, facts: Facts, nowMs: number): Plan;
-  /** Without it, a cluster at rest gets passes where it could be looked at, see look.ts. */
+  /** Health polling, see poll.ts. Without it, an idle cluster gets full reconciles instead. */
   look?: Look<Facts>;
-  /** What each member was in these facts, for people and in a word of the application's own, by pod name. */
+  /** Each member's role in the database's own terms, by pod name. For display. */
   roles?(facts: Facts): Record<string, string>;
-  /** How each member stands to the others in these facts, by pod name: for the picture of a cluster. */
+  /** Each member's replication link, by pod name. For the topology view. */
   ties?(facts: Facts): Record<string, Tie>;
-  /** How much more the application could lose and still serve, in these facts; `undefined` where nobody can tell. */
+  /** The remaining fault tolerance. `undefined` if unknown. */
   margin?(facts: Facts): Margin | undefined;
   /**
-   * A world of its own that begins as it was observed, to see ahead what a plan leads to: apart from the real one.
-   * `undefined` where something could not be read. What is stuck or silent stays so, unless a step mends it; nothing else
-   * happens from outside.
+   * An isolated simulation of the observed cluster, for forecasts. `undefined` if something could not be read. Nothing
+   * external happens in it: a stuck or unreachable member stays so until a step repairs it.
    */
   simulate?(observed: Observed<Spec, Facts>): Simulation<Facts> | undefined;
   /** The steps a plan can name. Each is idempotent and checks its own precondition on fresh evidence. */
   steps: Record<string, StepAction>;
-  /** How its data is copied for a backup. Without it, none can be made. */
+  /** Without it, the engine has no backups. */
   copying?: Copying;
   /** For `quorate up --example`. */
   example?: Example;
 }
 
-/** How to ask the members of a cluster at rest whether they are as they were. */
+/** A health poll: checks whether the members of an idle cluster have changed. */
 export interface Look<Facts = unknown> {
   /**
-   * By the member's name, where it answers and what it said in these facts. `undefined` where anything in them might
-   * change that neither an event nor the answer of one of these members tells: then only a pass will do. Pure.
+   * Each member's address and answer in these facts, by name. `undefined` if the facts can change without an event or
+   * a changed answer, so that a full reconcile is needed. Pure.
    */
   answers(facts: Facts): Record<string, { address: string; answer: unknown }> | undefined;
-  /** What the member there says now, as it stands in facts. It may reject where there is no answer. */
+  /** The member's current answer, in the format of the facts. May reject if the member is unreachable. */
   ask(address: string, signal: AbortSignal): Promise<unknown>;
-  /** The members whose failure only Quorate can mend, e.g. a primary that nobody else would replace. They are asked more often. */
+  /**
+   * Members whose failure only Quorate can repair, e.g. a primary without built-in failover. They are polled more
+   * often.
+   */
   critical?(facts: Facts): string[];
-  /** Whether these facts are of something that people edit and that no event tells of, e.g. a Secret. Then passes read it again. */
+  /** Whether the facts depend on an unwatched object that users edit, e.g. a Secret. If so, reconciles reread it. */
   isUnwatched?(facts: Facts): boolean;
 }
 
-/** The members that count for serving: with fewer than `needed` of them the application does not serve. */
+/** Fault tolerance: the cluster is unavailable with fewer than `needed` members. */
 export interface Margin {
-  /** How many serve. */
   serving: number;
   of: number;
   needed: number;
-  /** The names of those that do not serve. */
+  /** Names of the unavailable members. */
   away: string[];
 }
 
-/** How a member stands to the others. What its database does not tell is absent. */
+/** A member's replication link. Fields that the database does not report are absent. */
 export interface Tie {
-  /** Its shard or its zone, in words. */
+  /** Shard or zone, for display. */
   group?: string | undefined;
-  /** The member whose data it copies. */
+  /** The member that it replicates from. */
   follows?: string | undefined;
   /** Whether it keeps up with that one. */
   lag?: 'in step' | 'behind' | 'cut off' | undefined;
-  /** By how much it does not, where its lag is `behind`. */
+  /** Set if `lag` is `behind`. */
   behind?: Behind | undefined;
 }
 
-/** What a simulated world begins with. */
+/** The initial state of a simulation. */
 export interface Observed<Spec = unknown, Facts = unknown> {
   /** As edited; `undefined` where the resource is gone. */
   spec: Spec | undefined;
   resource: KubeObject | undefined;
   facts: Facts;
-  /** All that was read of Kubernetes to gather the facts. */
+  /** Every Kubernetes object that was read for the facts. */
   objects: KubeObject[];
   nowMs: number;
 }
 
 /** A simulated world, see `Engine.simulate`. */
 export interface Simulation<Facts = unknown> {
-  /** What an observation would find at present. */
+  /** What `observe` would return now. */
   facts(): Facts | Promise<Facts>;
   nowMs(): number;
-  /** Does what the step is expected to do, with the preconditions that the real one checks. */
+  /** Simulates the step, with the same preconditions as the real one. */
   act(step: Step): Outcome | Promise<Outcome>;
-  /** Lets a moment pass, half a second or so. */
+  /** Advances time by about half a second. */
   tick(): void;
 }
 
 type Outcome = StepOutcome['outcome'] | 'failed';
 
 /**
- * An answer that can fail. "Could not read" can never look like "is not there". `error` is for people; what is decided
- * by it is its `code` in the catalogue of errors.
+ * Keeps a failed read distinct from a missing object. `error` is for display. Decide on `code`, from the error
+ * catalogue.
  */
 export type Answer<Value> = { ok: true; value: Value } | { ok: false; code?: string; error: string };
 
@@ -132,13 +130,13 @@ export interface ObserveContext {
 export interface ActContext {
   key: ClusterKey;
   kube: Kube;
-  /** The custom resource as this pass has read it. */
+  /** The custom resource as this reconcile read it. */
   resource?: KubeObject | undefined;
   /** Aborted when this worker no longer holds the task: nothing more may be written. */
   signal: AbortSignal;
 }
 
-/** What a step found or did. `moved`: its precondition no longer holds, so the pass stops and looks again. */
+/** `moved`: the precondition no longer holds, so the reconcile stops and observes again. */
 export type StepOutcome =
   | { outcome: 'done'; detail?: string; object?: TouchedObject }
   | { outcome: 'nothing'; detail: string }
@@ -158,15 +156,15 @@ export type StepAction = (args: any, context: ActContext) => Promise<StepOutcome
 export interface Step {
   /** A name in the engine's table of steps. */
   step: string;
-  /** The name of the member or object that it is about; absent where that is the custom resource. */
+  /** The member or object that the step acts on. Absent for the custom resource. */
   subject?: string;
-  /** What is done to what and why, as a person would write it in a log. */
+  /** The action and its reason, as a log line. */
   why: string;
   /** Plain JSON. */
   args: unknown;
-  /** Takes a member, a vote or data away for a while or for good: at most one in a plan, and the last but for preparations. */
+  /** Removes a member, a vote or data, even temporarily. At most one per plan, and only preparations may follow it. */
   disruptive?: true;
-  /** What comes after it does not depend on it, and is done also where it fails. */
+  /** Later steps run even if this one fails. */
   independent?: true;
 }
 
@@ -179,20 +177,20 @@ export interface Condition {
 }
 
 export interface Plan {
-  /** The situation the facts were classified as, e.g. `QuorumLost`. */
+  /** The matched situation, e.g. `QuorumLost`. */
   reason: string;
-  /** The same in one sentence, with names and numbers. */
+  /** The situation as one sentence, with names and numbers. */
   message: string;
-  /** The names of members and objects that it is about, beside the subjects of the steps: what led to it is found by them. */
+  /** Affected members and objects, in addition to the steps' subjects. Causes are traced by these names. */
   about?: string[];
   steps: Step[];
-  /** The status of the custom resource; `undefined` where there is no resource to write it to. */
+  /** `undefined` if the resource no longer exists. */
   status: ClusterStatus | undefined;
-  /** A pass, or for a cluster at rest a look, is due after this long, in milliseconds, if no event comes first. */
+  /** Delay until the next reconcile, or health poll if the cluster is idle. An event can trigger one earlier. */
   requeueAfterMs?: number;
   /**
-   * When something is to be done because of the time alone, in milliseconds since 1970, e.g. a backup. A cluster at rest gets
-   * looks until then, and a pass then.
+   * When the next time-based action is due, e.g. a backup, in Unix milliseconds. An idle cluster is only polled until
+   * then.
    */
   dueAtMs?: number;
   blocked?: Blocked;

@@ -2,26 +2,26 @@ import type { z } from 'zod';
 import type { Engine, Plan } from './contract.ts';
 import { notOurs } from './scope.ts';
 
-/** What decides of an engine. It has no way to touch anything: what observes and acts is left out. */
+/** The pure part of an engine, without `observe` and the steps. */
 export type Planner = Pick<Engine, 'name' | 'version' | 'resource' | 'plan' | 'roles' | 'ties' | 'margin'>;
 
-/** All that a decision is made from; the record of the pass holds all of it. */
+/** The inputs of a decision. The decision record stores all of them. */
 export interface Given {
   /** As in the resource or parsed already; `undefined` where there is no resource. */
   spec: unknown;
   /** The resource is being deleted. */
   deleting: boolean;
-  /** Why the resource is left to another operator, where it is. */
+  /** Why the resource is left to another operator, if it is. */
   leftAlone?: string | undefined;
-  /** The annotations that hand it from one release to another, where that is due. */
+  /** Annotations for a pending handover between releases. */
   handOver?: Record<string, string | null> | undefined;
   facts: unknown;
   nowMs: number;
 }
 
 /**
- * Parses the spec and plans; pure. A spec that the schema refuses is answered on the resource, and
- * nothing is done. Returns the spec that was planned for, too. Throws what the plan throws.
+ * Parses the spec and plans. Pure. An invalid spec yields a plan that only reports the problem. Throws what `plan`
+ * throws.
  */
 export function decide(planner: Planner, given: Given): { spec: unknown; plan: Plan } {
   const { facts, nowMs } = given;

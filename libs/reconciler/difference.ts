@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Plan, Step } from './contract.ts';
 import { isSameText } from './secrets.ts';
 
-/** One point in which two plans differ, for people: where, and what each has there. */
+/** One difference between two plans, for display. */
 export interface Difference {
   /** E.g. `situation`, `steps`, `steps.1.args.uid`, `status.phase`, `status.conditions.Available.reason`. */
   part: string;
@@ -10,7 +10,7 @@ export interface Difference {
   replayed: string;
 }
 
-/** The points in which what was recorded and what is planned now differ; the most telling ones first. Pure. */
+/** The most significant differences come first. Pure. */
 export function differencesOf(recorded: Plan, replayed: Plan): Difference[] {
   return [
     ...leaves('situation', recorded.reason, replayed.reason),
@@ -23,7 +23,7 @@ export function differencesOf(recorded: Plan, replayed: Plan): Difference[] {
   ];
 }
 
-/** Fields that are written for people. Their words may change with any release. */
+/** Human-readable fields, whose wording may change in any release. */
 const prose =
   /^(message|steps\.\d+\.why|blocked\.(rule|evidence|action)|status\.reason|status\.(.+\.)?message)$/;
 
@@ -33,7 +33,7 @@ export const isProse = ({ part }: Difference): boolean => prose.test(part);
 export const isNewInStatus = ({ part, recorded }: Difference): boolean =>
   part.startsWith('status.') && recorded === shown(undefined);
 
-/** Where other steps are planned, the two lists; where the same are planned with other arguments, those. */
+/** Reports both lists if the steps differ, and otherwise the arguments that differ. */
 function stepDifferences(recorded: Step[], replayed: Step[]): Difference[] {
   const [before, after] = [recorded, replayed].map((steps) => steps.map(nameOf).join(', ') || 'none');
   if (before === undefined || after === undefined || before === after)
@@ -43,17 +43,17 @@ function stepDifferences(recorded: Step[], replayed: Step[]): Difference[] {
 
 const nameOf = ({ step, subject }: Step): string => (subject === undefined ? step : `${step} ${subject}`);
 
-/** Conditions are told apart by their types, whatever their order. */
+/** Conditions are matched by type, regardless of order. */
 function statusOf({ status }: Plan): object | undefined {
   if (status === undefined) return undefined;
   const conditions = status.conditions.map(({ type, ...rest }) => [type, rest] as const);
   return { ...status, conditions: Object.fromEntries(conditions) };
 }
 
-/** The places at which two values differ, as deep as both have the same shape. */
+/** The deepest paths at which two values differ. */
 function leaves(part: string, recorded: unknown, replayed: unknown): Difference[] {
   if (isDeepStrictEqual(recorded, replayed)) return [];
-  // A variable that the plan itself sets is hidden in the record, too.
+  // A variable that the plan itself sets is also redacted in the record.
   if (typeof recorded === 'string' && typeof replayed === 'string' && isSameText(recorded, replayed))
     return [];
   if (!isBranch(recorded) || !isBranch(replayed) || Array.isArray(recorded) !== Array.isArray(replayed)) {

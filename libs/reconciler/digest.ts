@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 
-/** A short digest of plain JSON, the same whatever order the fields of its objects stand in. */
+/** A short digest of plain JSON, independent of key order. */
 export const digest = (value: unknown): string =>
   createHash('sha256').update(sortedJson(value)).digest('hex').slice(0, 16);
 
-/** With the fields of all objects in the order of their names: the API server may not have kept another one. */
+/** Sorts object keys, because the API server may not preserve their order. */
 export const sortedJson = (value: unknown): string => JSON.stringify(sorted(value));
 
 function sorted(value: unknown): unknown {

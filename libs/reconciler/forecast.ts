@@ -1,14 +1,14 @@
 import { currentObject } from '../compat/objects.ts';
 import type { Blocked, ClusterStatus, Engine, Margin, Observed } from './contract.ts';
 
-/** What the plans of an engine would do from here on to the end, if nothing came in between. */
+/** What an engine would do from now on, if nothing else happened. */
 export interface Forecast {
   /** In the facts, before anything is done. */
   margin: Margin | undefined;
   steps: ForecastStep[];
-  /** `unfinished`: it was not at rest when the bound was reached. */
+  /** `unfinished`: no steady state was reached within the time limit. */
   end: 'rests' | 'blocked' | 'unfinished';
-  /** The last plan, in which it rests, is blocked or was left. */
+  /** The reason of the last plan. */
   reason: string;
   message: string;
   status: ClusterStatus | undefined;
@@ -24,24 +24,23 @@ export interface ForecastStep {
   /** The situation that it is done in. */
   reason: string;
   step: string;
-  /** The name of the object or member that it is about, where it is about one. */
+  /** The object or member that the step acts on, if any. */
   subject: string | undefined;
   why: string;
   disruptive: boolean;
-  /** The narrowest from this step until the next one. */
+  /** The lowest fault tolerance between this step and the next. */
   margin: Margin | undefined;
 }
 
-/** After so long without a step, nothing more is expected to happen; longer than any patience of a plan. */
+/** This long without a step counts as steady state. It must exceed every timeout in a plan. */
 const restMs = 60_000;
-/** What has not come to rest by then never will. */
+/** A simulation that has not converged by then never will. */
 const longestMs = 20 * 60_000;
 
 /**
- * Simulates forward: plan, act, let time pass, plan again, until nothing is done any more. Steps are those that
- * change something: one that finds nothing to do yet, e.g. a promotion too early, is tried again as in real passes.
- * `undefined` where the engine cannot simulate, or where the facts could not be read. `giveWay` is awaited after each moment: a
- * simulation waits for nothing, so nothing else in the process would run.
+ * Repeats plan, act and tick until steady state. Only steps that change something are reported. Others, e.g. a
+ * premature promotion, are retried as in real reconciles. `undefined` if the engine has no simulator or the facts are
+ * unreadable. `giveWay` is awaited after each tick, because a simulation would otherwise block the event loop.
  */
 export async function forecast<Spec, Facts>(
   engine: Pick<Engine<Spec, Facts>, 'plan' | 'margin' | 'simulate'>,
@@ -84,7 +83,7 @@ export async function forecast<Spec, Facts>(
   }
 }
 
-/** How many more members may be lost before it serves no more; below 0 it does not serve. */
+/** How many more members can be lost. Negative if the cluster is unavailable. */
 export const spareOf = ({ serving, needed }: Margin): number => serving - needed;
 
 function narrower(before: Margin | undefined, now: Margin | undefined): Margin | undefined {

@@ -1,6 +1,6 @@
 /**
- * How far a member is behind, coarsely. An exact amount would change with every write, and no busy cluster would be found at rest,
- * see look.ts. It is for people: no plan may depend on it. Pure.
+ * Coarse replication lag. An exact value would change with every write, so a busy cluster would never reach steady
+ * state (see poll.ts). For display only: no plan may depend on it.
  */
 export interface Behind {
   /** A power of ten. */
@@ -8,16 +8,16 @@ export interface Behind {
   unit: keyof typeof least;
 }
 
-/** Less than this is usual while clients write. An entry is one of the database's log of writes. */
+/** Lag below this is normal under write load. Entries are those of the database's write log. */
 const least = { seconds: 10, entries: 1000, bytes: 10_000_000 };
 
-/** `undefined` where it is not worth telling. */
+/** `undefined` if the lag is negligible. */
 export function behindBy(amount: number, unit: Behind['unit']): Behind | undefined {
   if (!Number.isFinite(amount) || amount < least[unit]) return undefined;
   return { over: 10 ** Math.floor(Math.log10(amount)), unit };
 }
 
-/** Of the amounts that a primary tells of its replicas; `undefined` where none is worth telling. */
+/** From the lag that a primary reports for its replicas. `undefined` if all are negligible. */
 export function behindByName(
   amounts: (readonly [name: string, amount: number])[],
   unit: Behind['unit'],

@@ -4,7 +4,7 @@ import { approvalRequired, failing, type Standing, standingOf } from './blocked-
 import type { Condition } from './contract.ts';
 import type { Decision } from './decision.ts';
 
-/** So long an error stands in a status before other words for it are told, in milliseconds. */
+/** Minimum time before a reworded error replaces the one in the status. */
 const tellAgainMs = 10 * 60_000;
 
 /** A condition as it stands in the resource. */
@@ -20,12 +20,9 @@ export interface WrittenStatus {
   [field: string]: unknown;
 }
 
-/**
- * How much a decision has to say of its resource's status. Where it is everything, nothing is left of what the
- * decisions before it said.
- */
+/** How much of the status a decision sets. `everything` supersedes all earlier decisions. */
 export function shareOf(decision: Decision): 'everything' | 'a part' | 'nothing' {
-  // After a lost task, its successor may have decided already, and has seen more.
+  // After a lost task, the next worker may already have decided on newer facts.
   if (decision.resource === undefined || decision.error?.code === 'TASK_LOST') return 'nothing';
   const isPlanned = decision.plan?.status !== undefined;
   const isStanding = standingOf(decision) !== undefined;
@@ -34,9 +31,9 @@ export function shareOf(decision: Decision): 'everything' | 'a part' | 'nothing'
 }
 
 /**
- * The status that decisions about one resource, in their order, ask for, given the present one: `undefined` when
- * nothing would change. Conditions are merged by type, as Kubernetes' API conventions ask: `lastTransitionTime` moves
- * only with the status of a condition, `lastUpdateTime` with anything of it. Pure.
+ * Applies ordered decisions to the current status. `undefined` if nothing changes. Conditions are merged by type,
+ * following the Kubernetes API conventions: `lastTransitionTime` changes only with the status, `lastUpdateTime` with
+ * any field. Pure.
  */
 export function nextStatus(
   current: WrittenStatus,
@@ -96,7 +93,7 @@ function written(
   };
 }
 
-/** The condition Blocked, and the field with its parts. */
+/** The condition Blocked and `status.blocked`. */
 function blockedNow(
   standing: Standing,
   current: WrittenStatus,
@@ -114,8 +111,8 @@ function blockedNow(
 }
 
 /**
- * Errors may have other words each time. To tell them at once would change the status in each pass, and that wakes the next one, which
- * was to wait.
+ * An error's text can vary between attempts. Writing each one would change the status and trigger a reconcile,
+ * defeating the backoff.
  */
 function isJustTold({ conditions }: WrittenStatus, reason: string, nowIso: string): boolean {
   const present = conditions?.find(({ type }) => type === 'Blocked');
@@ -123,15 +120,15 @@ function isJustTold({ conditions }: WrittenStatus, reason: string, nowIso: strin
   return Date.parse(nowIso) - Date.parse(present.lastUpdateTime) < tellAgainMs;
 }
 
-/** Since when it is blocked for this reason, if it is; another one may have blocked it before. */
+/** When the cluster became blocked for this reason. An earlier reason does not count. */
 function blockedSince({ conditions, blocked }: WrittenStatus, reason: string): string | undefined {
   const present = conditions?.find(({ type }) => type === 'Blocked');
   if (present?.status !== 'True' || present.reason !== reason) return undefined;
-  // An API server that still has an older CRD drops the field; a time that changes would be written without end.
+  // An older CRD drops the field. A changing timestamp would then cause endless writes.
   return blocked?.since ?? present.lastTransitionTime;
 }
 
-/** The merge patch that turns the present status into the next: what is left out of it goes. Pure. */
+/** A merge patch that also removes the fields missing from the next status. Pure. */
 export function statusPatch(current: WrittenStatus, next: WrittenStatus): Record<string, unknown> {
   const gone = Object.keys(current).filter((field) => !(field in next));
   return { ...Object.fromEntries(gone.map((field) => [field, null])), ...next };

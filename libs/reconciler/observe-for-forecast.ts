@@ -3,7 +3,7 @@ import type { ReadableKube } from '../kube/kube.ts';
 import type { KubeObject } from '../kube/object.ts';
 import type { Engine, ObserveContext, Observed } from './contract.ts';
 
-/** What a forecast begins with: the facts, and all that was read for them. `isThere`: the cluster has members that could answer. */
+/** The facts for a forecast, and every object read for them. `isThere`: the cluster has members to query. */
 export async function observeAhead(
   engine: Engine,
   context: ObserveContext,
@@ -13,12 +13,12 @@ export async function observeAhead(
   const resource = context.resource && currentObject(context.resource);
   const look = () => engine.observe({ ...context, resource, kube: memory.kube });
   let facts = await look();
-  // The first questions of a process are its slowest: nobody is taken for silent who has not been asked twice.
+  // A process's first queries are its slowest, so a member counts as unreachable only after two attempts.
   if (isThere && engine.margin?.(facts)?.away.length !== 0) facts = await look();
   return { facts, objects: memory.objects() };
 }
 
-/** The kube, and all that was read from it. */
+/** Wraps the client to collect every object read. */
 function remembering(kube: ReadableKube): { kube: ReadableKube; objects(): KubeObject[] } {
   const read = new Map<string, KubeObject>();
   const remember = (object: KubeObject) => void read.set(object.metadata.uid ?? '', object);

@@ -2,7 +2,7 @@ import { isError } from '../errors/catalogue.ts';
 import type { ResourceType } from '../kube/object.ts';
 import type { ActContext, StepOutcome } from './contract.ts';
 
-/** Patches a resource, by default that of the pass, unless it has changed since it was read. */
+/** Patches a resource, by default the reconciled one, unless it has changed since it was read. */
 export async function patchAsRead<Patch extends { metadata: { uid: string } }>(
   type: ResourceType,
   patch: Patch,

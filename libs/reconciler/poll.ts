@@ -4,25 +4,25 @@ import { digest } from './digest.ts';
 import { replay } from './replay.ts';
 
 /**
- * A look takes the place of a pass of a cluster at rest. A plan follows from the spec, the facts and the time alone.
- * Whatever changes in Kubernetes is an event, which leads to a pass. So where time does not matter, only the members
- * can give a pass another result than the last one had, and they can be asked without the Kubernetes API.
+ * A health poll replaces the reconcile of an idle cluster. A plan depends only on the spec, the facts and the time,
+ * and every Kubernetes change triggers a reconcile. So if time is irrelevant, only the members can change the result,
+ * and polling them needs no Kubernetes API call.
  */
 
-/** What has to be known for a look: plain JSON of some hundred bytes, which may be lost at any time. */
+/** The baseline of a health poll: a few hundred bytes of JSON that may be lost at any time. */
 export interface Sight {
-  /** By the member's name, where it answers and a digest of what it said. */
+  /** Each member's address and a digest of its answer, by name. */
   members: Record<string, { address: string; said: string }>;
-  /** Those of them that are asked more often. */
+  /** Members that are polled more often. */
   critical?: string[] | undefined;
 }
 
-/** In milliseconds. Whatever a plan waits for is over by then. */
+/** Longer than anything that a plan waits for. */
 const muchLaterMs = 24 * 3_600_000;
 
 /**
- * What this pass leaves for a look; `undefined` where the cluster is not at rest, and only another pass will do. A pass
- * that anything woke leaves nothing: once nothing has happened for a while, one by the clock confirms what it saw. Pure.
+ * The poll baseline from this reconcile. `undefined` if the cluster is not in steady state. A reconcile triggered by
+ * an event never yields one: a later, timed reconcile must confirm the state first. Pure.
  */
 export function sightOf(engine: Engine, decision: Decision): Sight | undefined {
   const { plan, error, approval, facts, nowMs, wokenBy } = decision;
@@ -41,8 +41,8 @@ export function sightOf(engine: Engine, decision: Decision): Sight | undefined {
 }
 
 /**
- * Asks all members, at once. Returns the names, sorted, of those that do not answer as they did. Throws the reason where the
- * signal was aborted.
+ * Polls all members in parallel, and returns the sorted names of those that changed. Throws the signal's reason on
+ * abort.
  */
 export async function changedSince(engine: Engine, sight: Sight, signal: AbortSignal): Promise<string[]> {
   const { look } = engine;
@@ -50,7 +50,7 @@ export async function changedSince(engine: Engine, sight: Sight, signal: AbortSi
     try {
       return look && digest(await look.ask(address, signal)) === said ? [] : [name];
     } catch {
-      // Why it does not answer is for the pass to find out, which records it.
+      // The reconcile finds and records the cause.
       return [name];
     }
   });

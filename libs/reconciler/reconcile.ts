@@ -29,17 +29,17 @@ export interface PassOptions {
   kube: Kube;
   key: ClusterKey;
   scope: Scope;
-  /** Ids of the events that woke it. */
+  /** IDs of the events that triggered the reconcile. */
   wokenBy: string[];
-  /** How many passes before it have failed in a row. */
+  /** Consecutive failed reconciles before this one. */
   failures?: number;
-  /** Names this pass in records and logs, unique. */
+  /** Unique ID of the reconcile in records and logs. */
   id: string;
   traceId: string;
-  /** The span of this pass, where the trace is kept. */
+  /** Set if the trace is sampled. */
   spanId?: string;
   worker: string;
-  /** Keys the tokens that stand for secrets in the record, see `redact`. */
+  /** Key for the digests that replace secrets in the record, see `redact`. */
   digestKey: string;
   now: () => number;
   /** Aborted when this worker no longer holds the task. */
@@ -47,9 +47,9 @@ export interface PassOptions {
 }
 
 /**
- * One pass: observe → plan → act, and its decision record, whatever happened. It never throws: what ended it
- * early is the record's `error`, TASK_LOST where the signal was aborted. It works with secrets as they are; the record
- * is a redacted copy. A plan passes a secret on or compares it, and never looks into it: so the copy leads to the same.
+ * Runs one reconcile and always returns its record. It never throws: a failure becomes the record's `error`, TASK_LOST
+ * if the signal was aborted. Only the record is redacted. A plan may pass on or compare a secret but never inspect it,
+ * so the redacted record replays to the same plan.
  */
 export const runPass = (options: PassOptions): Promise<Decision> => attemptPass(options, mostAcceptances);
 
@@ -59,7 +59,7 @@ const mostAcceptances = 3;
 async function attemptPass(options: PassOptions, acceptancesLeft: number): Promise<Decision> {
   const { engine, key, now, signal } = options;
   const kube = withCurrentObjects(options.kube);
-  /** What JSON keeps of it, without its secrets. */
+  /** A redacted JSON copy. */
   const recorded = <Value>(value: Value): Value => redact(plainJson(value), options.digestKey);
   const type = resourceTypeOf(engine.resource);
   const startedMs = now();
@@ -85,7 +85,7 @@ async function attemptPass(options: PassOptions, acceptancesLeft: number): Promi
     const read = await options.kube.get(type, key.namespace, key.name, signal);
     if (read) decision.resource = identify(read);
     const { channel = mainChannel } = options.scope;
-    // A resource that is gone says nothing. What it left behind goes, whoever of the main channel comes first, as Kubernetes would have it.
+    // A deleted resource names no channel. Any worker of the main channel cleans up after it, as Kubernetes would.
     if (!read && channel !== mainChannel) return decision;
     const why = read && leftAlone(options.scope, engine.resource, read);
     const other: Elsewhere | undefined =
@@ -118,7 +118,8 @@ async function attemptPass(options: PassOptions, acceptancesLeft: number): Promi
     const { edited, refusal, resource, given, facts, plan } = await planInForce(engine, stored, planFor);
     const isNew = edited && isDatabase(engine) && !requiresApproval(edited) && !isAccepted(edited);
     if (isNew && plan.status && acceptancesLeft > 0) {
-      // Before anything is done for it, so that the cluster never returns to an older spec. The write outdates the plan's preconditions.
+      // Record the spec before acting on it, so that the cluster never reverts to an older one. The write invalidates
+      // the plan's preconditions.
       checkHeld(signal);
       await annotate(type, edited)(accepting(edited), { key, kube, signal });
       return await attemptPass(options, acceptancesLeft - 1);
@@ -167,7 +168,7 @@ async function planInForce<Planned extends { plan: Plan }>(
     : healing;
 }
 
-/** The status is read for this alone, when all is decided and done. If it has changed since, that change wakes another pass. */
+/** The status is read only here, after acting. A later change to it triggers another reconcile. */
 const isNothingNew = (decision: Decision, { status = {} }: KubeObject): boolean =>
   decision.steps.length === 0 &&
   decision.error === undefined &&
@@ -179,7 +180,7 @@ const annotate =
   (annotations, context) =>
     patchAsRead(type, { metadata: { uid, resourceVersion, annotations } }, context);
 
-/** The resource, without its spec where that is being deleted anyway. Throws SPEC_UNFIT. */
+/** Throws SPEC_UNFIT, unless the resource is being deleted: then the unfit spec is dropped. */
 function fit(resource: KubeObject): KubeObject {
   const unfit = whyUnfit(resource['spec']);
   if (unfit === undefined) return resource;
@@ -192,7 +193,7 @@ function identify({ metadata }: KubeObject): NonNullable<Decision['resource']> {
   return { uid, generation, resourceVersion, ...(deletionTimestamp !== undefined && { deleting: true }) };
 }
 
-/** Just what JSON keeps, so that a record tells all that was planned with. */
+/** A JSON round trip, so that the record holds exactly what the plan saw. */
 function plainJson<Value>(value: Value): Value {
   return JSON.parse(JSON.stringify(value)) as Value;
 }

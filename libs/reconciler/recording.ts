@@ -6,9 +6,8 @@ import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import { type Decision, readDecision } from './decision.ts';
 
 /**
- * A recording: what was stored about one or more clusters, as a file that needs neither Kubernetes nor bus. JSON
- * lines, compressed with gzip: a header, the entries in the order of their times, and a footer by which a file
- * that was cut or changed is noticed.
+ * A recording holds the stored history of clusters in a standalone file. It is gzipped JSON Lines: a header, the
+ * entries in time order, and a footer that detects truncation or changes.
  */
 const recordingFormat = 'quorate-recording/1';
 
@@ -17,16 +16,16 @@ const headerSchema = z.object({
   kube: z.string(),
   /** The clusters in it: `<engine>/<namespace>/<name>`. */
   keys: z.array(z.string()),
-  /** What was asked for, ISO 8601; `null`: from the oldest that was kept. */
+  /** The requested start, ISO 8601. `null` means from the oldest record. */
   since: z.string().nullable(),
   until: z.string(),
   exportedAt: z.string(),
   quorateVersion: z.string(),
-  /** The time of the oldest decision record that the bus still kept of these clusters; `null` where none. */
+  /** Time of the oldest retained decision record of these clusters. `null` if there is none. */
   keptSince: z.string().nullable(),
 });
 
-/** An event as it was stored. Its envelope is for `libs/bus` to parse. */
+/** A stored event. `libs/bus` parses its envelope. */
 const recordedEvent = z.object({
   subject: z.string(),
   storedAt: z.string(),
@@ -86,7 +85,7 @@ export async function* encodeRecording(
   yield `${JSON.stringify({ end: { ...counts, sha256: hash.digest('hex') } })}\n`;
 }
 
-/** Reads a whole recording. Throws RECORDING_REFUSED: it is no recording, or not as it was written. */
+/** Throws RECORDING_REFUSED if the file is not a recording or is corrupt. */
 export function decodeRecording(file: Uint8Array): Recording {
   const lines = linesOf(file);
   const hash = createHash('sha256');
@@ -94,7 +93,7 @@ export function decodeRecording(file: Uint8Array): Recording {
   return decodeLines(lines, hash.digest('hex'));
 }
 
-/** The same of its lines and the SHA-256 of all but the last, for who has faster means to get at these. */
+/** As `decodeRecording`, for callers with a faster way to get the lines and the SHA-256 of all but the last. */
 export function decodeLines(lines: readonly string[], checksum: string): Recording {
   const header = headerOf(lines[0]);
   const footer = footerSchema.safeParse(jsonOf(lines.at(-1), lines.length));

@@ -4,17 +4,16 @@ import { decide, type Planner } from './decide.ts';
 import type { Decision } from './decision.ts';
 import { type Difference, differencesOf, isNewInStatus, isProse } from './difference.ts';
 
-/** What became of one record: planned again from its own facts, it is the same, or not. */
+/** The result of replaying one record. */
 export type Replayed =
   | { outcome: 'equal' }
   | { outcome: 'different'; differences: Difference[] }
-  /** The pass ended before anything could be decided, or its record was cut, so there is nothing to compare. */
+  /** The reconcile ended before planning, or its record was truncated. */
   | { outcome: 'undecided' };
 
 /**
- * Plans once more from what a pass saw, as the code at hand decides, and compares with what was recorded. Pure: nothing
- * is read and nothing is touched, whatever the record says. Unless it is to compare `exactly`, it ignores prose, and what a later version of
- * the engine adds to the status.
+ * Plans again from the recorded facts and compares with the recorded plan. Pure. Unless `exactly` is set, it ignores
+ * prose and status fields added by later engine versions.
  */
 export function replay(planner: Planner, decision: Decision, how?: 'exactly'): Replayed {
   const { spec, facts, nowMs, resource, plan: recorded } = decision;
@@ -29,7 +28,7 @@ export function replay(planner: Planner, decision: Decision, how?: 'exactly'): R
       facts,
       nowMs,
     };
-    // As JSON keeps it, like the recorded one.
+    // Round-trip through JSON, like the recorded plan.
     replayed = JSON.parse(JSON.stringify(decide(planner, given).plan)) as Plan;
   } catch (thrown) {
     const failed = `no plan: ${messageOf(thrown)}`;
@@ -44,7 +43,7 @@ export function replay(planner: Planner, decision: Decision, how?: 'exactly'): R
   return differences.length === 0 ? { outcome: 'equal' } : { outcome: 'different', differences };
 }
 
-/** What was recorded without a plan although there were facts: the plan itself threw. */
+/** Facts without a plan mean that `plan` threw. */
 const hasFailedToPlan = ({ facts, spec, resource, error }: Decision): boolean =>
   facts !== null && error?.code !== 'TASK_LOST' && (resource === undefined || spec !== null);
 

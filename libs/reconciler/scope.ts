@@ -3,21 +3,21 @@ import type { KubeObject } from '../kube/object.ts';
 import type { Elsewhere } from './channel.ts';
 import type { Plan } from './contract.ts';
 
-/** Whose clusters one Quorate looks after, where others may work beside it in one Kubernetes cluster. */
+/** Which clusters an installation manages, if several share a Kubernetes cluster. */
 export interface Scope {
-  /** Only those of these namespaces; those of every namespace where it is `undefined`. */
+  /** `undefined` means all namespaces. */
   namespaces?: readonly string[] | undefined;
-  /** Of every namespace, only those that ask for an operator of the whole Kubernetes cluster. */
+  /** With all namespaces: only clusters annotated for a cluster-wide operator. */
   annotatedOnly: boolean;
-  /** Only those that this channel holds, see channel.ts; the main one where it is `undefined`. */
+  /** See channel.ts. `undefined` means the main channel. */
   channel?: string | undefined;
 }
 
 export const everything: Scope = { annotatedOnly: false };
 
 /**
- * Why the resource is left to another operator; `undefined` where it is ours. An engine without such an annotation has nothing
- * to leave to anybody. Pure.
+ * Why the resource is left to another operator. `undefined` if Quorate manages it. This never applies to an engine
+ * without a scope annotation. Pure.
  */
 export function leftAlone(
   { namespaces, annotatedOnly }: Scope,
@@ -35,7 +35,7 @@ export function leftAlone(
   return `without the annotation ${annotation}: ${value} it is left to an operator of its namespace`;
 }
 
-/** What is decided then: another operator may be at work, so there is nothing to say, and nothing to do but a handover. */
+/** Another operator may be active, so the plan has no status and no step except a handover. */
 export const notOurs = (why: string, handOver?: Elsewhere['handOver']): Plan => ({
   reason: 'NotOurs',
   message: why,

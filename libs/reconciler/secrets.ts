@@ -1,23 +1,22 @@
 import { createHmac } from 'node:crypto';
 
 /**
- * Secrets are known by their place: the value of each environment variable, in any list or map under `env` or a name that
- * ends in `Env`, and the data of a Secret. Whatever looks after a cluster works with them as they are. Only what is kept or
- * sent is a redacted copy.
+ * Secrets are identified by location: the data of a Secret, and every variable value in a list or map named `env` or
+ * `…Env`. Reconciles use the real values. Everything stored or sent is redacted.
  */
 
 /** Annotations with a copy of the spec, as text. */
 const specCopies = ['kubectl.kubernetes.io/last-applied-configuration', 'quorate.io/accepted-spec'];
 
 /**
- * A copy of plain JSON with a token in place of each secret: the same for the same value, so that a change still
- * shows. Without the key of the digest nobody can try out guesses against it. An empty value is no secret. Pure.
+ * Replaces each non-empty secret with a keyed digest. Changes stay visible, but guesses cannot be tested without the
+ * key. Pure.
  */
 export function redact<Json>(json: Json, digestKey: string): Json {
   return replaceSecrets(json, (secret) => secret && tokenOf(secret, digestKey)) as Json;
 }
 
-/** The other way round: where a secret's place has a token that `redact` made of a secret of `original`, that secret again. Pure. */
+/** Reverses `redact` for the secrets that occur in `original`. Pure. */
 export function unredact<Json>(json: Json, original: unknown, digestKey: string): Json {
   const secrets = new Map(secretsIn(original).map((secret) => [tokenOf(secret, digestKey), secret]));
   return replaceSecrets(json, (text) => secrets.get(text) ?? text) as Json;
@@ -30,8 +29,8 @@ const digestOf = (digestKey: string, text: string): string =>
   createHmac('sha256', digestKey).update(text).digest('hex');
 
 /**
- * Whether two texts are the same as far as their tokens tell: one of another key, such as each process takes that was
- * given none, says nothing about the secret, and cannot be compared with a text that is not hidden either.
+ * Compares texts that contain digests. A digest is not comparable with plain text, or with one made with another key,
+ * e.g. a process's random key.
  */
 export function isSameText(one: string, other: string): boolean {
   return one === other || (one !== '' && other !== '' && keyIdOf(one) !== keyIdOf(other));
@@ -59,14 +58,14 @@ function replaceSecrets(json: unknown, replace: Replace): unknown {
     if (specCopies.includes(field)) return undefined;
     if (isSecret && (field === 'data' || field === 'stringData')) return replaceAll(value, replace);
     if (!/^env$|Env$/.test(field) || typeof value !== 'object') return replaceSecrets(value, replace);
-    // A map is a mistake, but no schema keeps it out of the values of a Preset.
+    // A map is invalid here, but no schema keeps it out of a Preset's values.
     return Array.isArray(value)
       ? value.map((variable) => replaceInVariable(variable, replace))
       : replaceAll(value, replace);
   });
 }
 
-/** All that a variable has is its value, but for its name and where else the value is. */
+/** Every field except the name and the value's source counts as secret. */
 function replaceInVariable(variable: unknown, replace: Replace): unknown {
   if (typeof variable !== 'object') return replaceAll(variable, replace);
   return mapFields(variable, (value, field) =>
@@ -74,7 +73,7 @@ function replaceInVariable(variable: unknown, replace: Replace): unknown {
   );
 }
 
-/** Whatever it is, it keeps its type, so that a schema judges the copy as it does the original. */
+/** Preserves types, so that the copy validates like the original. */
 function replaceAll(json: unknown, replace: Replace): unknown {
   if (typeof json === 'string') return replace(json);
   if (typeof json === 'number') return 0;

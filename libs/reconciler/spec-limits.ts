@@ -1,16 +1,16 @@
-/** More than any honest spec has; a record holds it several times, and a message of the bus a mebibyte. */
+/** Above any realistic spec. A record holds the spec several times, and a bus message is limited to 1 MiB. */
 const mostBytes = 64 * 1024;
-/** Deeper than anything in the Kubernetes API, and far from what the stack can follow. */
+/** Deeper than anything in the Kubernetes API, and well below the stack limit. */
 const mostLevels = 100;
 
-/** Whether JSON is nested so deep that code which follows it by calling itself might not come back. */
+/** Whether recursing into this JSON could overflow the stack. */
 export function isTooDeep(json: unknown, levels = mostLevels): boolean {
   return deepField(json, levels) !== undefined;
 }
 
 /**
- * Why a spec is not even looked at, naming the field: the API server takes objects of more than a megabyte and of
- * thousands of levels, of which no record could be kept. `undefined` where it can be worked with. Pure.
+ * Why a spec is rejected before parsing, with the field. The API server accepts objects too large or too deep to
+ * record. `undefined` if the spec is usable. Pure.
  */
 export function whyUnfit(spec: unknown): string | undefined {
   const deep = deepField(spec, mostLevels);
@@ -50,6 +50,6 @@ function largestField(spec: unknown): string {
   return pathText(path);
 }
 
-/** The name of a field may itself be what is too long. */
+/** The field name itself can be too long. */
 const pathText = (path: readonly string[]): string =>
   path.map((field) => (field.length > 100 ? `${field.slice(0, 100).toWellFormed()}…` : field)).join('.');

@@ -2,8 +2,7 @@ import { z } from 'zod';
 import { standingBlock } from './blocked.ts';
 
 /**
- * What the status of every kind has, because the observer writes it: the schema of a kind's own status extends this.
- * `conditionTypes` tells the types of its conditions.
+ * The status fields that the observer writes for every kind. `conditionTypes` describes the kind's condition types.
  */
 export const observedStatus = (conditionTypes: string) =>
   z.object({

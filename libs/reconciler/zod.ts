@@ -1,2 +1,2 @@
-/** For engines from outside, whose schemas are put together with ours and must be of the same version of the library. */
+/** External engines must use the same zod version, because their schemas are combined with Quorate's. */
 export { z } from 'zod';

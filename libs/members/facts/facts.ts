@@ -10,35 +10,35 @@ import type { NotesFact } from '../state.ts';
 import type { MemberTls } from '../tls/certificates.ts';
 import type { IssuerRef } from '../tls/issuer.ts';
 
-/** The facts of one cluster: what Kubernetes and the members themselves answered in one observation. */
+/** One observation of a cluster: the answers of Kubernetes and of the members. */
 export interface Facts<Said = unknown> {
   namespace: string;
   name: string;
-  /** `null`: the API positively says that the resource does not exist. */
+  /** `null` only if the API confirms that the resource does not exist. */
   resource: ResourceFact | null;
   pods: Answer<PodFact[]>;
   claims: Answer<ClaimFact[]>;
   services: Answer<ServiceFact[]>;
   budgets: Answer<ShapedFact<BudgetShape>[]>;
-  /** Its password, where its database has one. */
+  /** Only for databases with a password. */
   password?: Answer<PasswordFact | null>;
   /** The Secret that the spec names for the password, if it is missing or has no entry `password`. */
   missingSecret?: string;
-  /** What the Secrets of its users have, where its spec asks for any. */
+  /** The users' Secrets, if the spec has users. */
   users?: Answer<UsersFact>;
-  /** What keeps its log, where its database has one. */
+  /** The log archiver, if the database has one. */
   log?: Answer<LogFact>;
-  /** The pods that bring a backup into it, if it begins with one and its members begin empty. */
+  /** The pods that run a logical restore. */
   loaders?: Answer<LoaderFact[]>;
-  /** The Secret for applications; `null` where nobody can say what it should be. */
+  /** The connection Secret for applications. `null` if its content cannot be determined. */
   binding?: Answer<BindingFact | null>;
-  /** Its certificates, where it is asked to speak TLS. */
+  /** Only if TLS is requested. */
   certificates?: Answer<CertificatesFact>;
-  /** The pods of another operator that this resource was for; only looked for until it is noted that its cluster has begun. */
+  /** Pods that another operator created for this resource. Looked up only until bootstrap is recorded. */
   formerPods?: Answer<string[]>;
-  /** What the member in each running pod answered, by its name. */
+  /** Each running member's answer, by name. */
   members: Record<string, Said>;
-  /** The nodes of its pods and local volumes, by name; `null` where there is none of that name. */
+  /** The nodes of its pods and local volumes, by name. `null` if the node does not exist. */
   nodes: Record<string, Answer<NodeFact | null>>;
   /** By the name of an unschedulable pod: the node of its local volume. */
   volumeNodes?: Record<string, string>;
@@ -47,40 +47,38 @@ export interface Facts<Said = unknown> {
 }
 
 export interface CertificatesFact {
-  /** By the name of their Secret; `null` where there is none. */
+  /** By Secret name. `null` if there is none. */
   found: Record<string, CertificateFact | null>;
-  /** The Secret of the cluster's own authority is there. */
+  /** The Secret of the cluster's own CA exists. */
   hasAuthority: boolean;
-  /** Somebody else has made the Secret that is to have the cluster's own certificate. */
+  /** The Secret for the cluster's certificate exists, but Quorate did not create it. */
   isForeign?: true;
-  /** What has become of the Certificate, where cert-manager has or had a part in it. */
+  /** State of the cert-manager Certificate, if one is or was used. */
   issuance?: IssuanceFact;
-  /** The issuer has told nobody whom to trust. */
+  /** The issuer provided no CA certificate. */
   lacksAuthority?: true;
 }
 
-/** The Certificate by which cert-manager is asked for one. `unserved`: it is not installed; `unread`: the API server does not tell. */
+/** The cert-manager Certificate. `unserved`: cert-manager is not installed. `unread`: the API request failed. */
 export type IssuanceFact = 'unserved' | 'unread' | 'absent' | AskedFact;
 
 export interface AskedFact extends ShapedFact<object> {
-  /** Why there is none yet, in cert-manager's words, and since when. */
+  /** cert-manager's reason why it is not issued yet. */
   words: string;
   sinceMs: number;
 }
 
-/** What a certificate says of itself. */
 export interface CertificateFact {
   own: PeriodFact;
   authority: PeriodFact;
-  /** Names all certificates of authorities that lie beside it. */
+  /** Fingerprint of the CA certificates stored with it. */
   trusts: string;
-  /** The DNS names and addresses that it is good for. */
+  /** Subject alternative names: DNS names and IP addresses. */
   names: string[];
-  /** Its subject, where an issuer has made that another one than the name of its Secret. */
+  /** Set if the issuer chose a subject other than the Secret's name. */
   subject?: string;
 }
 
-/** From when until when something is valid. */
 export interface PeriodFact {
   fromMs: number;
   untilMs: number;
@@ -91,115 +89,115 @@ export interface ResourceFact {
   resourceVersion: string;
   createdAtMs: number;
   deleting: boolean;
-  /** It is deleted with `--cascade=orphan`: Kubernetes is about to take its name off all that it owns. */
+  /** It is being deleted with `--cascade=orphan`, so Kubernetes is about to remove its owner references. */
   orphaning: boolean;
   notes: NotesFact;
-  /** Absent in decision records from before settings were noted, which replay without those steps. */
+  /** Absent in records from before settings were tracked, which replay without those steps. */
   tracksSettings?: true;
-  /** The backup that it begins with, where it does not begin empty. */
+  /** The backup that the cluster is bootstrapped from. */
   origin?: Origin | 'damaged';
-  /** The backup that is to replace all that it has. */
+  /** The backup for an in-place restore. */
   replacement?: Origin | 'damaged';
-  /** What a person has accepted as lost for good, see `acceptLossAnnotation`. */
+  /** The permanent loss that the user accepted, see `acceptLossAnnotation`. */
   acceptedLoss?: string;
-  /** To the data of this version a person wants to go back. */
+  /** The version to whose data the user requested a rollback. */
   backTo?: string;
-  /** The member that a person wants replaced. */
+  /** The member that the user asked to replace. */
   replace?: string;
-  /** How the latest backup ended, and the latest proof that one can be restored. */
+  /** Outcomes of the latest backup and drill. */
   lastBackup?: Outcome;
   lastDrill?: Outcome;
-  /** Who issues its certificate, where that is not Quorate. */
+  /** The certificate issuer, if it is not Quorate. */
   issuer?: IssuerRef;
 }
 
-/** Who owns an object, by its controlling owner reference. */
+/** Ownership, by controller owner reference. */
 export interface OwnedFact {
   name: string;
   uid: string;
-  /** The uid of the owning resource; `null` where nothing or something else owns it. */
+  /** The owning resource's uid. `null` if there is no owner, or one of another kind. */
   ownerUid: string | null;
   deleting: boolean;
-  /** It has all the labels that Quorate has given it, as they were. */
+  /** All of Quorate's labels are intact. */
   labelled: boolean;
-  /** That of its member, where members are in groups. */
+  /** The member's group, if any. */
   group?: string;
 }
 
 export interface PodFact extends OwnedFact {
   resourceVersion: string;
   ip: string | null;
-  /** Where it was put; `null` before that. */
+  /** `null` until the pod is scheduled. */
   nodeName: string | null;
   phase: string;
   ready: boolean;
-  /** It runs on since it was ready, and has not been since then. Whoever begins may take hours to be ready, and lacks this. */
+  /** When a running, previously ready pod became unready. Absent during startup, which can take hours. */
   unreadySinceMs?: number;
-  /** It has a node, and has not been ready since then, or since its container started again. */
+  /** Since when a scheduled pod has been starting: from scheduling, or from its container's last restart. */
   startingSinceMs?: number;
-  /** The digest of a text of settings that its running server has refused, and why. */
+  /** The digest of a config that the running server rejected, and why. */
   refusal?: { text: string; why: string };
-  /** It was given its settings after its last crash. */
+  /** Its last crash predates its current config. */
   hasOlderCrash?: true;
-  /** The version it was made for, or was last changed to. */
+  /** The version that it was created with or last changed to. */
   version: string;
-  /** The image of its member, as it was asked for. */
+  /** The image as requested in the pod spec. */
   image: string;
-  /** Its container has been started, once or more. */
+  /** Its container has started at least once. */
   hasRun: boolean;
-  /** Names the run of its container: every start of the process has another one. */
+  /** Changes with every container restart. */
   containerId: string | null;
-  /** The run that its version was changed in; while that lasts, its container has not been restarted yet. */
+  /** The container ID at the time of a version change. While it is still current, the container has not restarted. */
   changedFrom: string | null;
   claimName: string | null;
-  /** What its label says that its member is, see roles.ts. */
+  /** From the role label, see objects/role-labels.ts. */
   role?: string;
-  /** What of the spec it was made for; `null` where that note was taken off. */
+  /** What of the spec it was created for. `null` if the annotation was removed. */
   madeFor: string | null;
-  /** What of `spec.pod` it was made with; `null` where that note was taken off. */
+  /** What of `spec.pod` it was created with. `null` if the annotation was removed. */
   madeWith: MadeWith | null;
-  /** The settings of its database, where it has any. */
+  /** The database configuration, if any. */
   config?: string;
-  /** Its member may still begin as a new one, see `MemberProcess`. */
+  /** The member may still bootstrap as a new one, see `MemberProcess`. */
   mayBegin?: true;
-  /** What a program in it was told to do, see `commandAnnotation`. */
+  /** The command given to the program in the pod, see `commandAnnotation`. */
   command?: string;
-  /** Its member waits to be told its zone. */
+  /** The member is waiting for its zone. */
   awaitsZone?: true;
-  /** How its member speaks TLS, if it does. */
+  /** Set if the member uses TLS. */
   tls?: MemberTls;
-  /** Why its container waits or ended, as the kubelet says. */
+  /** The kubelet's reason for a waiting or terminated container. */
   trouble: string | null;
-  /** The same for people, by cause and with its time. */
+  /** The same problem for display, with cause and time. */
   hindrance: Hindrance | null;
-  /** Kubernetes has refused to give it other resources while it runs. */
+  /** Kubernetes refused an in-place resize. */
   hasFixedSize?: true;
-  /** Before its member there runs what lets that begin with a backup. */
+  /** It has an init container that restores a backup. */
   restores?: true;
   /** Its container has a `preStop` hook. */
   hasPreStop?: true;
-  /** By when it should have ended, if it is being deleted. */
+  /** The deadline of a terminating pod. */
   endsByMs: number | null;
 }
 
 export interface MadeWith {
   /** The digest of each part of the spec, by its path. */
   parts: Record<string, string>;
-  /** The variables of its container that were asked for; before them it has so many of ours. */
+  /** The requested environment variables, and how many of Quorate's own precede them. */
   env: unknown[];
   ownVariables: number;
 }
 
-/** What keeps a pod from running well, in Kubernetes' own words. */
+/** A pod problem, in Kubernetes' own words. */
 export interface Hindrance {
   reason: 'Unschedulable' | 'ImagePull' | 'ContainerFailing' | 'PodFailed' | 'ResizePending';
   words: string;
-  /** It is unschedulable for want of a volume, as the scheduler says. */
+  /** The scheduler reports a missing volume. */
   lacksVolume?: true;
-  /** Its container has ended for want of room on a disk, as its last words say. */
+  /** The termination message reports a full disk. */
   lacksRoom?: true;
   sinceMs: number;
-  /** Its container runs again since then, and may have got over it. */
+  /** When the container started again. It may have recovered. */
   runsSinceMs: number | null;
 }
 
@@ -207,53 +205,51 @@ export interface ClaimFact extends OwnedFact {
   resourceVersion: string;
   phase: string;
   createdAtMs: number;
-  /** `null`: the default one. */
+  /** `null` means the default StorageClass. */
   storageClass: string | null;
-  /** How much was asked for, e.g. "10Gi". */
+  /** The requested size, e.g. "10Gi". */
   size: string | null;
-  /** Its volume is smaller than that. `words`: what its conditions say. */
+  /** The volume is smaller than requested. `words` is from the PVC's conditions. */
   growing?: { capacity: string; words: string; sinceMs: number };
   /** It is a copy of a PVC that Quorate has seen, as Velero makes one. */
   isRestored?: true;
-  /** Its uid is not noted on it yet, so a copy could not be told from it. */
+  /** Its uid is not recorded on it yet, so a copy would be indistinguishable. */
   isUnseen?: true;
   madeFor: string | null;
   /**
-   * What it says for the time when its cluster is deleted: how long it stays, as in the spec, and the notes. Absent on one that
-   * Kubernetes deletes with the resource, as all were once.
+   * What the PVC stores for after the cluster's deletion: the retention and the operator state. Absent on older PVCs,
+   * which Kubernetes deletes with the resource.
    */
   afterDelete?: { keep: string; notes: NotesFact };
-  /** Only while the cluster is among its owner references: the other ones. */
+  /** The other owner references, only while the cluster is an owner. */
   otherOwners?: OwnerReference[];
-  /** Until when it stays although no member needs it; `null`: until a person decides. */
+  /** Retention of an unused PVC. `null` means until a user decides. */
   keepUntilMs?: number | null;
-  /** When another cluster of the same name found its data there. */
+  /** When a recreated cluster of the same name found its data on this PVC. */
   found?: string;
 }
 
-/** An object of which only a part matters. */
 export interface ShapedFact<Shape = string> extends OwnedFact {
-  /** What of it matters, in a form that can be compared with what is wanted. */
+  /** The relevant fields, in a form that can be compared with the desired state. */
   shape: Shape;
 }
 
 export interface ServiceFact extends ShapedFact {
-  /** The highest member number ever given, as the headless service says; absent where it says nothing of that. */
+  /** The highest ordinal ever assigned, if the headless Service records it. */
   lastNumber?: number;
-  /** Absent on one for clients inside the Kubernetes cluster alone. */
+  /** Absent on an internal Service. */
   external?: ExternalFact;
 }
 
-/** How clients outside the Kubernetes cluster come to a service. */
+/** How external clients reach a Service. */
 export interface ExternalFact {
   type: string;
-  /** Those that it has from us. */
+  /** The annotations that Quorate set. */
   annotations: Record<string, string>;
-  /** At each node. */
   nodePort?: number;
 }
 
-/** What of a budget matters to us. It has one of the two limits. */
+/** The relevant fields of a PDB. It has one of the two limits. */
 export interface BudgetShape {
   minAvailable?: number | string;
   maxUnavailable?: number | string;
@@ -262,9 +258,9 @@ export interface BudgetShape {
 
 export interface NodeFact {
   zone?: string;
-  /** It is about to be drained, by a person or by an autoscaler. */
+  /** It is about to be drained, by a user or an autoscaler. */
   cordoned?: true;
-  /** A person has confirmed that it is shut down. */
+  /** A user has confirmed that it is shut down. */
   outOfService?: true;
   ready: boolean;
   /** Why it is not ready, in Kubernetes' own words. */
@@ -275,20 +271,20 @@ export interface NodeFact {
 /** A pod whose containers have ended for good. */
 export const isFinished = (pod: PodFact): boolean => pod.phase === 'Failed' || pod.phase === 'Succeeded';
 
-/** Its process does not run. */
+/** The database process is not running. */
 export const isDown = ({ phase, hindrance }: PodFact): boolean =>
   phase !== 'Running' || hindrance?.runsSinceMs === null;
 
-/** Its version was changed, and Kubernetes still tells of the container of before: it is about to be not ready. */
+/** The version was changed, but the status still describes the old container. The pod is about to become unready. */
 export const isBeforeChange = ({
   changedFrom,
   containerId,
 }: Pick<PodFact, 'changedFrom' | 'containerId'>): boolean =>
   changedFrom !== null && changedFrom === containerId;
 
-/** Its member may still answer, but ends at any moment: no plan may count on it. */
+/** The member may still respond, but can terminate at any moment. No plan may rely on it. */
 export const isEnding = (pod: PodFact): boolean => pod.deleting || isBeforeChange(pod);
 
-/** A claim that still keeps its data, and will. */
+/** A PVC that has its data and is not being deleted. */
 export const isKept = (claim: ClaimFact | undefined): boolean =>
   claim !== undefined && !claim.deleting && claim.phase !== 'Lost';
