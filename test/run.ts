@@ -21,6 +21,7 @@ const all: Part[] = [
       ['node_modules/.bin/tsc', '-p', 'services/console/page'],
       ['node_modules/.bin/biome', 'check', '--error-on-warnings', '.'],
       [node, 'test/checks/run.ts'],
+      [node, 'test/checks/lint-scripts.ts'],
       [node, 'deploy/generate.ts', '--check'],
     ],
   },

@@ -25,6 +25,9 @@ const pure = [
   /^services\/cli\/replay\/(results|lines)\.ts$|^libs\/inspect\/text\/paint\.ts$/,
 ];
 
+/** Reads the pods' scripts, which are part of the source: a bundle has their text in its place. */
+const scriptReader = 'libs/members/scripts/read.ts';
+
 /** What of Node and of packages only computes. */
 const pureImports: Record<string, string[] | 'all'> = {
   zod: 'all',
@@ -48,6 +51,7 @@ export function purityFindings(files: SourceFile[]): string[] {
   const visit = (path: string, from: string) => {
     if (reached.has(path)) return;
     reached.set(path, from);
+    if (path === scriptReader) return;
     const text = texts.get(path) ?? '';
     const said = ports.exec(withoutComments(text));
     if (said)

@@ -1,9 +1,35 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Servers } from '../../libs/reconciler/local-programs.ts';
+import { cacheFolder } from '../../libs/service/cache.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
+import { findPrivilege, hasApt, installPackages } from '../../services/cli/toolchain/install.ts';
 import { programsNeeded, programVariables } from '../../services/cli/toolchain/programs.ts';
 
 /** Installs what the sandbox and these servers need. Returns the variables by which tests find the programs. */
 export async function installForTests(servers: Servers[]): Promise<Record<string, string>> {
   const needed = programsNeeded({ kube: false, nats: false, redis: false });
   return programVariables(await ensurePrograms(needed, console.log, { servers }));
+}
+
+const ruffVersion = '0.17.8';
+
+/** Installs Debian's shellcheck and PyPI's ruff if they are missing. Returns the programs. */
+export async function installLinters(): Promise<{ shellcheck: string; ruff: string }> {
+  if (spawnSync('shellcheck', ['--version']).error) {
+    const privilege = hasApt() ? await findPrivilege(async () => true) : undefined;
+    if (!privilege) throw new Error('shellcheck is missing: install it with your package manager');
+    console.log('Installing for tests: shellcheck');
+    const { exitCode, output } = await installPackages(['shellcheck'], privilege);
+    if (exitCode !== 0) throw new Error(`apt-get could not install shellcheck:\n${output}`);
+  }
+  const folder = cacheFolder(`ruff-${ruffVersion}`);
+  const ruff = join(folder, 'bin/ruff');
+  if (!existsSync(ruff)) {
+    console.log(`Installing for tests: ruff ${ruffVersion}`);
+    const pip = ['-m', 'pip', 'install', '--quiet', '--upgrade', '--target', folder, `ruff==${ruffVersion}`];
+    execFileSync('python3', pip, { stdio: 'inherit' });
+  }
+  return { shellcheck: 'shellcheck', ruff };
 }

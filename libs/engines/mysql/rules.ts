@@ -3,18 +3,11 @@ import { majorityOf } from '../../members/facts/serving.ts';
 import { memberHost } from '../../members/names.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember, Rules, Template } from '../../members/rules.ts';
+import { script } from '../../members/scripts/load.ts';
 import { versions } from '../versions.ts';
 import { takes } from './config.ts';
 import { hasMajority, isServing, type MysqlSaid } from './facts.ts';
-import {
-  begin,
-  clientFile,
-  clientPort,
-  dataFolder,
-  restore,
-  restoreAccount,
-  tlsFolder,
-} from './pod/start.ts';
+import { begin, clientFile, clientPort, dataFolder, restore, tlsFolder } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { type MysqlSpec, mostMembers, mysqlResource } from './resource.ts';
 
@@ -90,10 +83,6 @@ function template(spec: MysqlSpec): Template {
   };
 }
 
-/** It is online, and hears more than half of its group. */
-const isReady = `SELECT SUM(IF(member_state = 'UNREACHABLE', -1, 1)) > 0 AND
-  SUM(member_id = @@server_uuid AND member_state = 'ONLINE') FROM performance_schema.replication_group_members`;
-
 /**
  * A member may wait for ever for its turn to commit, and all writes after it. Seen with 9.6.0, after others had joined. Another process
  * helps. A long statement waits there, too, for a moment. The time of a thread that applies what others wrote is the age of that write.
@@ -107,19 +96,7 @@ const isStuck = `SELECT 'a commit hangs' FROM information_schema.processlist
 const asked = (question: string): string =>
   `timeout 4 mysql --defaults-file=${clientFile} --skip-column-names --execute "${question}"`;
 
-/**
- * A server that has no connection left, or refuses the login, serves its clients all the same. The account is put back as root, which
- * works on the primary alone, and is replicated. For an unknown account MySQL picks a plugin at random, which may not be loaded (1524).
- */
-const readiness = `case $(${asked(isReady)} 2>&1) in
-  1 | *'ERROR 1040 '*) exit 0 ;;
-  *'ERROR 1045 '* | *'ERROR 1142 '* | *'ERROR 1524 '* | *'ERROR 1862 '* | *'ERROR 3118 '*) ;;
-  *) exit 1 ;;
-esac
-MYSQL_PWD=$PASSWORD timeout 4 mysql --no-defaults --user=root --socket=${dataFolder}/mysqld.sock >/dev/null 2>&1 <<SQL
-${restoreAccount}
-SQL
-exit 0`;
+const readiness = script('libs/engines/mysql/pod/readiness.sh');
 
 function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): MemberProcess {
   const secret = (name: string, key: string, optional = false) => ({

@@ -1,6 +1,7 @@
 import { majorityOf } from '../../members/facts/serving.ts';
 import { memberHost } from '../../members/names.ts';
 import type { Rules } from '../../members/rules.ts';
+import { script } from '../../members/scripts/load.ts';
 import { claimFor, ownPaths } from '../../members/spec/fields.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
@@ -41,18 +42,7 @@ export interface Said {
 /** The servers that a member looks for when it starts, by their numbers. */
 type Start = number[];
 
-/**
- * From 2.10 on, servers keep several routes to each other. Where some of them are older, as during an upgrade, members may never
- * hear their leader then; so all keep one (NATS, "Cluster Route Pooling"). Older ones do not know that setting.
- *
- * NATS' own limit is 75 % of what is free at its start, so it shrinks below the streams' size after a restart (nats-server issue 5871).
- */
-const begin = `echo 'accounts { $SYS { users: [{ user: ${system.user}, password: ${system.pass} }] } }' >/data/nats.conf
-case $(nats-server --version) in *v2.9.*) ;; *) echo 'cluster { pool_size: -1 }' >>/data/nats.conf ;; esac
-free=$(($(stat -f -c '%a * %S' /data)))
-used=$(du -sk /data/jetstream 2>/dev/null | cut -f 1)
-echo "jetstream { max_file_store: $(((free + \${used:-0} * 1024) / 4 * 3)) }" >>/data/nats.conf
-exec nats-server --config /data/nats.conf "$@"`;
+const begin = script('libs/engines/nats/pod/start.sh');
 
 const hasJetStream = { httpGet: { path: '/healthz?js-enabled-only=true', port: ports.monitor } };
 

@@ -1,11 +1,11 @@
-import { passwordLine, passwordSecretName } from '../../members/auth/password.ts';
+import { passwordSecretName } from '../../members/auth/password.ts';
 import { claimFor, memberHost, ownPaths, type Rules, type Template } from '../../members/index.ts';
 import { roleServiceName } from '../../members/names.ts';
 import { readinessBy } from '../../members/objects/probe.ts';
 import type { MemberProcess, NewMember } from '../../members/rules.ts';
+import { script } from '../../members/scripts/load.ts';
 import { type CertificateFiles, tlsAnnotation } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
-import { ownUser } from './account.ts';
 import { configText, settingsOf, startOnly } from './config.ts';
 import type { RedisSaid } from './facts.ts';
 import { busPort, clientPort, tlsPort } from './ports.ts';
@@ -82,86 +82,11 @@ const untilSwitchover = (ask: string): string =>
 /** How soon a primary that does not answer counts as failed, in milliseconds; its successor is elected soon after. */
 const nodeTimeoutMs = 5000;
 
-/** Where the official image of Redis 8 has JSON, Search, TimeSeries and Bloom. */
-const modulesFolder = '/usr/local/lib/redis/modules';
+const begin = script('libs/engines/redis/pod/start.sh');
 
-/**
- * Writes the file that Redis begins with: the settings, who may come, and how a replica comes to its primary. Any byte may be
- * in a password, so they stand there as numbers. The arguments come after the file, and so before what it says.
- */
-const begin = String.raw`umask 077
-case "$SETTINGS" in *'${passwordLine}'*)
-  if ! printenv REDISCLI_AUTH >/dev/null; then
-    echo 'its password is gone, and it does not let everybody in: see what the resource says' >&2
-    exit 1
-  fi ;;
-# A Secret of that name may be somebody else's.
-*) unset REDISCLI_AUTH NEXT_PASSWORD PREVIOUS_PASSWORD ;;
-esac
-# Whoever tells clients to come with TLS comes to the others with it, too.
-secure=no
-# No certificate is good for the address of a pod, so clients are sent to names as soon as all nodes have told theirs.
-endpoint=ip
-how=
-case "$MEMBER_TLS" in *'"clients"'*)
-  secure=yes
-  endpoint=hostname
-  how='${withTls}' ;;
-esac
-# Told by Quorate to copy, in this very pod, and started again since: it takes over from nobody before it is told anew. So its
-# primary need not wait for copies, whether anybody is there to tell it or not.
-if [ -n "$PRIMARY" ] && grep -qsx "# $POD_UID" /data/redis.conf &&
-  grep '^replicaof ' /data/redis.conf | grep -qvx 'replicaof ${nobody.join(' ')}'; then
-  timeout 4 redis-cli -h "$PRIMARY" $how --no-auth-warning config set min-replicas-to-write 0
-fi
-hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
-{
-  printf '# %s\n' "$POD_UID"
-  # Its log has everything. By default it would write all keys to another file, too, now and then and before it ends.
-  printf 'save ""\n'
-  printf '%s' "$SETTINGS"
-  # As the image's entrypoint does. A module that is loaded twice stops the server.
-  for module in ${modulesFolder}/*.so; do
-    case "$SETTINGS" in *"/$(basename "$module")"*) continue ;; esac
-    [ ! -s "$module" ] || [ ! -x "$module" ] || printf 'loadmodule %s\n' "$module"
-  done
-  [ -z "$MEMBER_TLS" ] || printf 'tls-cluster %s\ntls-replication %s\ncluster-preferred-endpoint-type %s\n' \
-    "$secure" "$secure" "$endpoint"
-  printf 'user health on nopass +cluster|info +role\n'
-  if [ -n "$REDISCLI_AUTH" ]; then
-    printf 'masterauth "%s"\n' "$(hex "$REDISCLI_AUTH")"
-    for user in default ${ownUser}; do
-      printf 'user %s on ~* &* +@all' $user
-      for each in "$REDISCLI_AUTH" "$NEXT_PASSWORD" "$PREVIOUS_PASSWORD"; do
-        [ -z "$each" ] || printf ' ">%s"' "$(hex "$each")"
-      done
-      printf '\n'
-    done
-  fi
-} >/data/redis.conf && exec redis-server /data/redis.conf "$@"`;
+const checkScript = script('libs/engines/redis/pod/check-backup.sh');
 
-/**
- * Redis reads the backup before it begins with it. Of what a newer version wrote, or of several databases in a Redis Cluster, it
- * would only crash, again and again.
- */
-export const checkBackup = (isInGroup: boolean): string => `for file in /data/backup/*.rdb; do
-  [ -e "$file" ] || continue
-  # It would not look for the data in appendonlydir, and start empty.
-  case $(redis-server --version) in *' v='[1-6].*)
-    echo 'a restore needs Redis 7.0 or later: set spec.version of the new cluster'
-    exit 1 ;;
-  esac
-  said="$(redis-check-rdb "$file")" || {
-    echo "this version of Redis cannot read the backup: $(echo "$said" | grep '^.offset' | tail -n 1)"
-    exit 1
-  }
-  ${isInGroup ? ':' : oneDatabase}
-done`;
-
-const oneDatabase = `case "$said" in *'Selecting DB ID '[1-9]*)
-    echo 'the backup has keys in several databases, and a Redis Cluster has only one: restore it with shards: 1'
-    exit 1 ;;
-  esac`;
+export const checkBackup = (isInGroup: boolean): string => `is_cluster=${!isInGroup}\n${checkScript}`;
 
 /** Whether it is there at the start or not: a cluster may get its password later. */
 const passwordVariable = (cluster: string, name: string, key: string) => ({

@@ -2,6 +2,7 @@ import type { KubeObject, ObjectMeta } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { secretOf } from '../../store/place.ts';
 import { passwordSecretName } from '../auth/password.ts';
+import { script } from '../scripts/load.ts';
 import type { DeleteObject } from '../steps/objects.ts';
 import type { BackupPodFact, BroughtProgram } from './facts.ts';
 import {
@@ -94,17 +95,7 @@ const bringing = (
   command: ['sh', '-c', bring, 'bring', name, folder.mountPath],
 });
 
-/** Scripts are passed over: our image has nothing that runs them. Who finds no program there says so. */
-const bring = `set -eu
-IFS=:
-for folder in '' $PATH; do
-  program=$folder/$1
-  if [ ! -f "$program" ] || [ "$(head -c 2 "$program")" = '#!' ]; then continue; fi
-  cp -L "$program" "$2"
-  { ldd "$program" || for loader in /lib*/ld-*.so*; do "$loader" --list "$program" || :; done; } |
-    grep -o '/[^ ]*' | while read -r library; do cp -L "$library" "$2"; done
-  break
-done`;
+const bring = script('libs/members/scripts/copy-program.sh');
 
 export const sourceOf = ({ to, folder, isEncrypted, fileOf, at }: BackupSource): BackupSource => ({
   to,

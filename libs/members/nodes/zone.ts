@@ -1,6 +1,6 @@
 import type { Answer, Step } from '../../reconciler/contract.ts';
 import type { NodeFact } from '../facts/facts.ts';
-import { commandFolder, zoneAnnotation, zoneName } from '../objects/pod.ts';
+import { zoneAnnotation } from '../objects/pod.ts';
 import type { SetZone } from '../steps/objects.ts';
 import type { World } from '../world.ts';
 
@@ -10,12 +10,7 @@ import type { World } from '../world.ts';
  */
 
 /** What the file says where the node is in no zone, or nobody may read nodes. */
-const noZone = 'none';
-
-/** Lines of a script that set `zone`, which is empty where there is none. Without Quorate the member goes on after a while. */
-export const readZone = `for second in $(seq 60); do [ -s ${commandFolder}/${zoneName} ] || sleep 1; done
-zone=$(cat ${commandFolder}/${zoneName})
-[ "$zone" != ${noZone} ] || zone=`;
+export const noZone = 'none';
 
 /**
  * Steps for pods that are on a node. A member that went on without its zone learns it when it starts again; where Quorate may read no nodes,

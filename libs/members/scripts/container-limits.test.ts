@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { runInContainer } from '../testing/in-container.ts';
-import { containerLimits } from './container-limits.ts';
+import { script } from './load.ts';
+
+const containerLimits = script('libs/members/scripts/container-limits.sh');
 
 const limitsIn = (cgroup: Record<string, string>) =>
   runInContainer(`${containerLimits}\necho "$(memory_limit_mib)/$(cpu_limit)"`, cgroup);

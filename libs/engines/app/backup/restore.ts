@@ -1,3 +1,4 @@
+import { script } from '../../../members/scripts/load.ts';
 import type { Situation } from '../../../members/world.ts';
 
 /** How an App begins with a backup. Pure. */
@@ -7,16 +8,7 @@ export const restoredFolder = '.quorate-restored';
 
 export const fileOf = (number: number): string => `member-${number}`;
 
-/** The program may want a folder `backup` for itself. What it has written is on the disk before the file goes. */
-const restore = `set -e
-cd "$1"
-file=${restoredFolder}/$2
-shift 2
-[ -d ${restoredFolder} ] || mv backup ${restoredFolder}
-[ -e "$file" ] || exit 0
-[ $# -gt 0 ] || { echo 'spec.load is missing: set it to the command that reads a backup, and delete this pod'; exit 1; }
-"$@" <"$file"
-sync -f . || sync`;
+const restore = script('libs/engines/app/pod/restore.sh');
 
 export const restoreCommand = (dataFolder: string, number: number, load: string[] = []): string[] => [
   ...['sh', '-c', restore, 'restore', dataFolder, fileOf(number)],

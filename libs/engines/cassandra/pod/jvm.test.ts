@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { script } from '../../../members/scripts/load.ts';
 import { runInContainer } from '../../../members/testing/in-container.ts';
-import { configureJvm } from './jvm.ts';
+
+const configureJvm = script('libs/engines/cassandra/pod/jvm.sh');
 
 const limited = { 'memory.max': String(8 * 2 ** 30), 'cpu.max': '200000 100000' };
 const always = '-XX:+ExitOnOutOfMemoryError -XX:-HeapDumpOnOutOfMemoryError';

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { script } from '../../../members/scripts/load.ts';
 import { runInContainer } from '../../../members/testing/in-container.ts';
-import { jvmOptions } from './start.ts';
+
+const jvmOptions = script('libs/engines/kafka/pod/jvm.sh');
 
 const optionsWith = (env: object, cgroup = {}) => runInContainer(`${jvmOptions}\necho $options`, cgroup, env);
 

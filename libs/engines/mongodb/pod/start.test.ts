@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { script } from '../../../members/scripts/load.ts';
 import { runInContainer } from '../../../members/testing/in-container.ts';
-import { fitNode } from './start.ts';
+
+const fitNode = script('libs/engines/mongodb/pod/fit-node.sh');
 
 test('the soft limit of open files is raised to the hard one', () => {
   const script = `ulimit -S -n 1024; ulimit -H -n 4096\n${fitNode}\nsh -c 'ulimit -S -n'`;

@@ -1,6 +1,6 @@
 import { messageOf } from '../../../errors/catalogue.ts';
 import { isPostgresError } from '../errors.ts';
-import { againFile, dataFolder, settingsFile } from '../pod/files.ts';
+import { dataFolder, settingsFile } from '../pod/files.ts';
 import {
   bringRest,
   changedCode,
@@ -94,7 +94,7 @@ export const successorKeeper = (
 
   async bringRest() {
     try {
-      await ask(`COPY (SELECT 1) TO PROGRAM ${escapeLiteral(bringRest(dataFolder, againFile))}`);
+      await ask(`COPY (SELECT 1) TO PROGRAM ${escapeLiteral(bringRest)}`);
       return true;
     } catch (error) {
       if (endedWith(error, changedCode)) return false;

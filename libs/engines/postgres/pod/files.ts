@@ -31,9 +31,8 @@ export const formedLine = '# formed';
 /** With which password members come to each other. */
 export const passwordFile = `${dataFolder}/passwords`;
 
-/** Where a member finds its certificate, and its copy of it: PostgreSQL wants the file with the key to be nobody else's. */
+/** Where the Secret with a member's certificate is mounted. */
 export const tlsFolder = '/etc/postgres-tls';
-export const tlsPair = `${dataFolder}/tls.pem`;
 
 /** In the settings of members that take nobody without TLS, and come to each other with it. */
 export const onlyTlsLine = '# nobody comes without TLS';
@@ -58,7 +57,3 @@ export const accessRules = (host: 'host' | 'hostssl'): string =>
 export const backupName = 'base.tar';
 export const restoredFolder = 'restored';
 export const restoredFile = 'other-passwords';
-
-/** Whether a server leads, or hears the one that it copies. */
-export const isUpToDate = `NOT pg_is_in_recovery() OR
-  EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')`;

@@ -14,8 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { dataFolder } from './files.ts';
-import { unpack } from './restore.ts';
-import { begin } from './start.ts';
+import { begin, unpack } from './start.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-postgres-'));
 after(() => rmSync(folder, { recursive: true }));

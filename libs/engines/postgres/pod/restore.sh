@@ -1,0 +1,49 @@
+#!/bin/sh
+# Unpacks a base backup, which must be of this major version. For PITR, the first start replays the archived WAL with the
+# settings in recovery.signal.
+
+set -e
+cd /data
+[ -e backup/base.tar ] || exit 0
+rm -rf restored
+mkdir -m 700 restored
+tar --extract --file=backup/base.tar --directory=restored
+has=$(cat restored/PG_VERSION)
+PATH="$(printf %s: /usr/lib/postgresql/*/bin)$PATH"
+case "$(postgres --version)" in
+  *" $has."*) ;;
+  *) echo "the backup is of PostgreSQL $has, and this is $(postgres --version): set spec.version to one of $has"; exit 1 ;;
+esac
+for archive in backup/[0-9]*.tar; do
+  [ -e "$archive" ] || continue
+  oid=$(basename "$archive" .tar)
+  location=$(sed -n "s/^$oid //p" restored/tablespace_map)
+  case $location in
+    '') location=restored/pg_tblspc/$oid ;;
+    /data/*) ;;
+    # Only the data volume is persistent.
+    *) location=/data/tablespaces/$oid; sed -i "s|^$oid .*|$oid $location|" restored/tablespace_map ;;
+  esac
+  mkdir -p "$location"
+  tar --extract --file="$archive" --directory="$location"
+done
+[ -e backup/log ] || exit 0
+timeline=current
+cd backup/log
+for file in *; do
+  # Days of WAL may not fit on the volume twice. Not every volume supports hard links.
+  ln -f "$file" ../../restored/pg_wal/ 2>/dev/null || cp "$file" ../../restored/pg_wal/
+  case "$file" in
+    *.history) timeline=0x${file%.history} ;;
+    # PostgreSQL reads only full-size WAL segments.
+    *) truncate -s 16777216 ../../restored/pg_wal/"$file" ;;
+  esac
+done
+cd ../..
+cat >restored/recovery.signal <<CONF
+restore_command = 'false'
+recovery_target_timeline = '$timeline'
+recovery_target_time = '$(sed 's/Z$/+00/' backup/until)'
+recovery_target_action = 'promote'
+hot_standby = off
+CONF

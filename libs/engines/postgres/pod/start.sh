@@ -1,0 +1,268 @@
+#!/bin/sh
+# A member with data starts in the role that it had. One without data clones the primary. The argument "first" runs initdb
+# instead, and "successor" makes the target of a major upgrade.
+
+set -eu
+umask 077
+PATH="$(printf %s: /usr/lib/postgresql/*/bin)$PATH"
+cd /data
+# libpq looks for client certificates in HOME. If that is root's and unreadable, TLS connections fail.
+export HOME=/data
+# initdb and single-user mode need a name for their uid. As the image's entrypoint does, nss_wrapper gives one to any runAsUser.
+if ! id -un >/dev/null 2>&1; then
+  echo "postgres:x:$(id -u):$(id -g)::$HOME:/bin/false" >nss-passwd
+  echo "postgres:x:$(id -g):" >nss-group
+  for wrapper in /usr/lib/libnss_wrapper.so /usr/lib/*/libnss_wrapper.so; do
+    # shellcheck disable=SC2086 # these paths have no spaces
+    [ ! -e "$wrapper" ] || export LD_PRELOAD=$wrapper NSS_WRAPPER_PASSWD=$HOME/nss-passwd NSS_WRAPPER_GROUP=$HOME/nss-group
+  done
+fi
+export PGUSER=quorate-admin PGDATABASE=postgres
+echo "*:*:*:*:$MEMBERS_PASSWORD" >/data/passwords
+# fsGroup may have made the file group-accessible, and libpq then ignores it.
+chmod 600 /data/passwords
+printf '%s' "$SETTINGS" >/data/settings.conf
+
+certificate() { for part in crt key; do cat /etc/postgres-tls/tls.$part; echo; done; }
+take_certificate() { certificate >tls.new && mv tls.new /data/tls.pem; }
+tls=off
+if [ -e /etc/postgres-tls/tls.crt ]; then
+  tls=on
+  take_certificate
+  # The kubelet updates a renewed certificate in place. SIGHUP makes the server reload it.
+  while sleep 10; do
+    [ "$(certificate)" != "$(cat /data/tls.pem)" ] || continue
+    # shellcheck disable=SC2015 # any failure is ignored
+    take_certificate && [ -e db/postmaster.pid ] && kill -HUP "$(head -n 1 db/postmaster.pid)" || true
+  done &
+fi
+
+cat >postgresql.conf <<CONF
+max_wal_senders = 20
+wal_keep_size = 512MB
+wal_retrieve_retry_interval = 1s
+wal_receiver_status_interval = 1s
+wal_receiver_timeout = 5s
+wal_sender_timeout = 10s
+# One apply worker per database in a major upgrade, plus table synchronization workers.
+max_logical_replication_workers = 8
+# A container's /dev/shm has 64 MB, too little for parallel joins and index builds.
+dynamic_shared_memory_type = sysv
+include '/data/settings.conf'
+listen_addresses = '0.0.0.0'
+port = 5432
+unix_socket_directories = '$PGHOST'
+hot_standby = on
+ssl = $tls
+ssl_cert_file = '/data/tls.pem'
+ssl_key_file = '/data/tls.pem'
+CONF
+case "$SETTINGS" in
+  *'# nobody comes without TLS'*) printf %s 'local postgres quorate-admin scram-sha-256
+local all all trust
+hostssl all all all scram-sha-256
+hostssl replication postgres,quorate-admin all scram-sha-256
+' ;;
+  *) printf %s 'local postgres quorate-admin scram-sha-256
+local all all trust
+host all all all scram-sha-256
+host replication postgres,quorate-admin all scram-sha-256
+' ;;
+esac >/data/pg_hba.conf
+
+quoted=$(printf %s "$PASSWORD" | sed "s/'/''/g")
+asks() { psql "$primary" --no-psqlrc --tuples-only --no-align --command "$1"; }
+
+find_primary() {
+  # The TLS mode may have changed since this pod was created.
+  secured=$(! grep -qF '# nobody comes without TLS' /data/settings.conf || echo 'sslmode=verify-ca sslrootcert=/etc/postgres-tls/ca.crt')
+  # shellcheck disable=SC2153 # PRIMARY comes from the environment
+  primary="host=$PRIMARY port=5432 user=quorate-admin dbname=postgres connect_timeout=5 $secured"
+  until [ "$(asks 'SELECT NOT pg_is_in_recovery()')" = t ]; do
+    echo "waiting for a primary at $PRIMARY, whose data it is to have"
+    sleep 1
+    [ -z "$ending" ] || exit 0
+  done
+}
+
+# Once the cluster has been bootstrapped, an empty volume means lost data: never run initdb again.
+case "$SETTINGS" in *'# formed'*) set -- later ;; esac
+
+make_new() {
+  rm -rf new
+  echo "$MEMBERS_PASSWORD" >members-password
+  initdb --pgdata=new --username=postgres --pwfile=members-password --data-checksums \
+    --encoding=UTF8 --locale=C.UTF-8 --auth-local=trust --auth-host=scram-sha-256
+  rm members-password
+}
+
+if [ "$1" = first ] && [ ! -e db ]; then
+  make_new
+  postgres --single -D new postgres >/dev/null <<SQL
+CREATE ROLE app LOGIN PASSWORD '$quoted'
+CREATE DATABASE app OWNER app
+DO 'BEGIN CREATE ROLE "quorate-admin"; EXCEPTION WHEN duplicate_object THEN NULL; END'; ALTER ROLE "quorate-admin" SUPERUSER LOGIN REPLICATION CONNECTION LIMIT -1 VALID UNTIL 'infinity' PASSWORD '$MEMBERS_PASSWORD'; ALTER ROLE "quorate-admin" RESET ALL
+SQL
+  mv new db
+fi
+
+# Prints a field of pg_control, such as the timeline or the cluster state.
+control() { LC_ALL=C pg_controldata db | sed -n "s/^$1: *//p"; }
+
+# PostgreSQL deletes recovery.signal before the end of a PITR is durable. After a crash at that point, it would replay WAL past the
+# target. The PITR is complete when the last checkpoint is on a timeline that began after the file was saved.
+keep_moment() {
+  if [ -e db/recovery.signal ]; then
+    cp db/recovery.signal moment
+    sync
+  elif [ -e moment ]; then
+    timeline=$(printf %08X "$(control "Latest checkpoint's TimeLineID")")
+    # shellcheck disable=SC3013 # dash, BusyBox and bash all have -nt
+    [ "db/pg_wal/$timeline.history" -nt moment ] || cp moment db/recovery.signal
+  fi
+}
+
+if [ -e other-passwords ]; then
+  rm -f db/postmaster.pid
+  keep_moment
+  echo "synchronous_standby_names = ''" >db/postgresql.auto.conf
+  rm -f db/standby.signal
+  cat postgresql.conf db/recovery.signal >first.conf 2>/dev/null || true
+  postgres --single -D db -c config_file=/data/first.conf \
+    -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic postgres >/dev/null <<SQL
+ALTER ROLE postgres PASSWORD '$MEMBERS_PASSWORD'
+ALTER ROLE app PASSWORD '$quoted'
+DO 'BEGIN CREATE ROLE "quorate-admin"; EXCEPTION WHEN duplicate_object THEN NULL; END'; ALTER ROLE "quorate-admin" SUPERUSER LOGIN REPLICATION CONNECTION LIMIT -1 VALID UNTIL 'infinity' PASSWORD '$MEMBERS_PASSWORD'; ALTER ROLE "quorate-admin" RESET ALL
+SQL
+  rm -f other-passwords moment
+fi
+
+ending=
+child=
+holder=
+# SIGTERM means a smart shutdown, which waits for all clients. SIGINT means a fast one.
+# shellcheck disable=SC2016 # expanded when the trap runs
+on_end='ending=yes; [ -z "$child" ] || kill -INT "$child"'
+# shellcheck disable=SC2064 # on_end holds the code
+trap "$on_end" TERM INT
+run() {
+  [ -z "$ending" ] || exit 0
+  "$@" &
+  child=$!
+  # The signal may have arrived before the child existed.
+  [ -z "$ending" ] || kill -INT $child
+  code=0
+  wait $child || code=$?
+  # A signal interrupts wait while the child is still running.
+  while kill -0 $child 2>/dev/null; do
+    code=0
+    wait $child || code=$?
+  done
+  child=
+  return $code
+}
+
+# The data is consistent only after more WAL from the primary. Quorate sets the real application_name once the server runs.
+as_replica() {
+  echo "primary_conninfo = 'host=$PRIMARY user=quorate-admin passfile=/data/passwords application_name=anew $secured'" \
+    >"$1/postgresql.auto.conf"
+  touch "$1/standby.signal"
+  sync
+}
+
+# A server that crashed during promotion would start as a primary on the old timeline, where its WAL could not be told from the
+# former primary's. It starts as a replica and is promoted again. The history files of skipped timelines are removed.
+as_before_promotion() {
+  touch db/standby.signal
+  # shellcheck disable=SC2012 # the names are hexadecimal
+  while newest=$(ls db/pg_wal/*.history 2>/dev/null | tail -n 1) && grep -qs 'given up' "$newest"; do
+    rm "$newest"
+  done
+}
+
+# A temporary replication slot retains WAL on the primary until this server has replayed what was written during the base backup
+# and is streaming.
+is_up_to_date() { [ "$(psql --no-psqlrc --tuples-only --no-align --command "SELECT NOT pg_is_in_recovery() OR
+  EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')" 2>/dev/null)" = t ]; }
+hold_log() {
+  # Release the slot of an earlier attempt.
+  [ -z "$holder" ] || kill $holder 2>/dev/null || true
+  slot=anew_$(od -A n -N 8 -t x8 /dev/urandom | tr -d ' ')
+  {
+    echo "CREATE_REPLICATION_SLOT $slot TEMPORARY PHYSICAL RESERVE_WAL;"
+    until is_up_to_date; do sleep 2; done
+  } | psql "$primary replication=true" --no-psqlrc --quiet --variable=ON_ERROR_STOP=1 >/dev/null &
+  holder=$!
+  until [ "$(asks "SELECT count(*) FROM pg_replication_slots WHERE slot_name = '$slot'")" = 1 ]; do
+    kill -0 $holder 2>/dev/null || exit 1
+    sleep 1
+  done
+}
+
+# pg_basebackup puts tablespaces at the primary's paths, which must be empty.
+clear_tablespaces() {
+  asks "SELECT pg_tablespace_location(oid) FROM pg_tablespace" | grep ^/ | while IFS= read -r location; do
+    rm -rf db "$location"/PG_*
+    mkdir -p "$location"
+  done
+}
+
+begin_anew() {
+  find_primary
+  how=$(cat /data/anew 2>/dev/null) || how=copy
+  # An interrupted pg_rewind leaves unusable data, so the next attempt is a full copy.
+  echo copy >/data/anew
+  if [ -e db ] && [ "$how" = rewind ]; then
+    rm -f db/postmaster.pid db/standby.signal
+    # Until its first checkpoint, a promoted server shows pg_rewind the old timeline.
+    asks CHECKPOINT
+    # On equal timelines pg_rewind assumes that nothing has diverged, and does nothing.
+    if [ "$(asks 'SELECT timeline_id FROM pg_control_checkpoint()')" != "$(control "Latest checkpoint's TimeLineID")" ] &&
+      run pg_rewind --target-pgdata=db --source-server="$primary"; then
+      as_replica db
+      rm /data/anew
+      return
+    fi
+    [ -z "$ending" ] || exit 0
+  fi
+  rm -rf copy
+  # The old data may be the only other copy, so it is deleted first only if the volume has no space for both.
+  needed=$(asks "SELECT (1.2 * (sum(pg_database_size(oid)) + (SELECT sum(size) FROM pg_ls_waldir())))::bigint
+  FROM pg_database") || exit 1
+  [ $(($(stat -f -c '%a * %S' .))) -gt "$needed" ] || rm -rf db
+  clear_tablespaces
+  hold_log
+  run pg_basebackup --pgdata=copy --dbname="$primary" --wal-method=stream --no-slot --checkpoint=fast || exit 1
+  as_replica copy
+  rm -rf db
+  mv copy db
+  rm /data/anew
+}
+
+begin_as_successor() {
+  rm -rf db source outdated
+  find_primary
+  make_new
+  clear_tablespaces
+  # There is nothing to lose yet.
+  trap 'exit 0' TERM INT
+  
+  
+. libs/engines/postgres/pod/upgrade-subscribe.sh
+
+  # shellcheck disable=SC2064 # on_end holds the code
+  trap "$on_end" TERM INT
+  mv new db
+}
+
+# Planned restarts happen in this loop, to avoid CrashLoopBackOff.
+while :; do
+  if [ "$1" = successor ] && { [ ! -e db ] || [ -e outdated ]; }; then begin_as_successor; fi
+  if [ ! -e db ] || [ -e /data/anew ]; then begin_anew; fi
+  # Left by a killed server. No other server runs on this volume.
+  rm -f db/postmaster.pid /data/again
+  chmod 700 db
+  case "$(control 'Database cluster state')" in 'in archive recovery' | 'shut down in recovery') as_before_promotion ;; esac
+  run postgres -D db -c config_file=/data/postgresql.conf -c hba_file=/data/pg_hba.conf || exit $?
+  [ -z "$ending" ] && { [ -e /data/anew ] || [ -e /data/again ]; } || exit 0
+done

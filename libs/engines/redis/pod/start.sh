@@ -1,0 +1,55 @@
+#!/bin/sh
+# Writes redis.conf: settings, ACL users and replication credentials. A password may contain any byte, so it is hex-escaped.
+# The arguments go to redis-server, and override the file.
+
+umask 077
+case "$SETTINGS" in *'# password '*)
+  if ! printenv REDISCLI_AUTH >/dev/null; then
+    echo 'its password is gone, and it does not let everybody in: see what the resource says' >&2
+    exit 1
+  fi ;;
+# A Secret of that name may not belong to this cluster.
+*) unset REDISCLI_AUTH NEXT_PASSWORD PREVIOUS_PASSWORD ;;
+esac
+# A node that announces TLS to clients also uses it for replication and the cluster bus.
+secure=no
+# Certificates do not cover pod IPs, so clients are redirected to hostnames once all nodes have announced theirs.
+endpoint=ip
+how=
+case "$MEMBER_TLS" in *'"clients"'*)
+  secure=yes
+  endpoint=hostname
+  how='-p 6380 --tls --cacert /etc/redis-tls/ca.crt' ;;
+esac
+# A replica that restarts within its pod is not promoted until Quorate configures it again. So its primary need not wait for
+# replicas, even while Quorate is down.
+if [ -n "$PRIMARY" ] && grep -qsx "# $POD_UID" /data/redis.conf &&
+  grep '^replicaof ' /data/redis.conf | grep -qvx 'replicaof 127.0.0.1 1'; then
+  # shellcheck disable=SC2086 # $how is a list of flags
+  timeout 4 redis-cli -h "$PRIMARY" $how --no-auth-warning config set min-replicas-to-write 0
+fi
+hex() { printf %s "$1" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g'; }
+{
+  printf '# %s\n' "$POD_UID"
+  # The AOF has all data. By default Redis would also write RDB snapshots, periodically and at shutdown.
+  printf 'save ""\n'
+  printf '%s' "$SETTINGS"
+  # As the image's entrypoint does. A module that is loaded twice stops the server.
+  for module in /usr/local/lib/redis/modules/*.so; do
+    case "$SETTINGS" in *"/$(basename "$module")"*) continue ;; esac
+    [ ! -s "$module" ] || [ ! -x "$module" ] || printf 'loadmodule %s\n' "$module"
+  done
+  [ -z "$MEMBER_TLS" ] || printf 'tls-cluster %s\ntls-replication %s\ncluster-preferred-endpoint-type %s\n' \
+    "$secure" "$secure" "$endpoint"
+  printf 'user health on nopass +cluster|info +role\n'
+  if [ -n "$REDISCLI_AUTH" ]; then
+    printf 'masterauth "%s"\n' "$(hex "$REDISCLI_AUTH")"
+    for user in default quorate; do
+      printf 'user %s on ~* &* +@all' $user
+      for each in "$REDISCLI_AUTH" "$NEXT_PASSWORD" "$PREVIOUS_PASSWORD"; do
+        [ -z "$each" ] || printf ' ">%s"' "$(hex "$each")"
+      done
+      printf '\n'
+    done
+  fi
+} >/data/redis.conf && exec redis-server /data/redis.conf "$@"

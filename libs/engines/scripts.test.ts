@@ -1,0 +1,134 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { passwordLine } from '../members/auth/password.ts';
+import { noZone } from '../members/nodes/zone.ts';
+import { commandFolder, zoneName } from '../members/objects/pod.ts';
+import { script } from '../members/scripts/load.ts';
+import { votersLine } from '../members/scripts/voters.ts';
+import * as app from './app/backup/restore.ts';
+import { leaseSeconds } from './cassandra/backup/agent.ts';
+import { leaveMark } from './cassandra/pod/cleanup-mark.ts';
+import * as cassandra from './cassandra/pod/start.ts';
+import * as kafka from './kafka/pod/start.ts';
+import { quiesceSetting } from './mongodb/config.ts';
+import * as mongodb from './mongodb/pod/start.ts';
+import { defaults, fileLine } from './mysql/config.ts';
+import * as mysql from './mysql/pod/start.ts';
+import { system } from './nats/rules.ts';
+import { forAnyRole, ownRole, restoreRole } from './postgres/account.ts';
+import { fileBytes } from './postgres/backup/wal-files.ts';
+import * as postgres from './postgres/pod/files.ts';
+import { changedCode, obstaclesIn, upgradeName } from './postgres/pod/major-upgrade.ts';
+import { ownUser } from './redis/account.ts';
+import { tlsPort } from './redis/ports.ts';
+import { nobody } from './redis/primary/facts.ts';
+import * as redis from './redis/rules.ts';
+import * as zookeeper from './zookeeper/pod/start.ts';
+
+const voters = `*'${votersLine}'*`;
+const postgresRole = restoreRole("'$MEMBERS_PASSWORD'");
+
+/** What each script spells out that TypeScript also has as a constant. */
+const literals: Record<string, string[]> = {
+  'app/pod/restore.sh': [`file=${app.restoredFolder}/`],
+  'cassandra/pod/agent.py': [`> ${leaseSeconds}:`, `timeout = ${leaseSeconds}\n`],
+  'cassandra/pod/start.sh': [
+    `cd ${cassandra.dataFolder}\n`,
+    `${cassandra.tlsFolder}/tls.key`,
+    `cat ${cassandra.commandFile} `,
+    `$POD_IP/${cassandra.ports.client}"`,
+    `"$6" ${cassandra.ports.snapshots} ${cassandra.tlsPair};`,
+    `tell ${leaveMark} `,
+  ],
+  'kafka/pod/start.sh': [
+    `cd ${kafka.dataFolder}\n`,
+    `${kafka.tlsFolder}/tls.crt >${kafka.tlsPair}\n`,
+    `zone=$(cat ${commandFolder}/${zoneName})`,
+    `[ "$zone" != ${noZone} ]`,
+    voters,
+  ],
+  'mongodb/pod/start.sh': [
+    `cd ${mongodb.dataFolder}\n`,
+    `${mongodb.tlsFolder}/tls.`,
+    `"${quiesceSetting}"`,
+    voters,
+  ],
+  'mongodb/pod/restore.sh': [`cd ${mongodb.dataFolder}\n`, `--dbpath ${mongodb.restoredFolder} `],
+  'mysql/pod/start.sh': [
+    `cd ${mysql.dataFolder}\n`,
+    `cat >${mysql.clientFile} `,
+    `\nuser=${mysql.membersUser}\n`,
+    `\nport=${mysql.clientPort}\n`,
+    `local_address=$2:${mysql.clientPort}\n`,
+    `admin_port=${mysql.adminPort}\n`,
+    `${mysql.tlsFolder}/tls.crt`,
+    `"${mysql.neededVersion}$newest"`,
+    `s/^${fileLine}//p`,
+    `[mysqld]\n${Object.entries(defaults)
+      .map(([name, value]) => `${name}=${value}\n`)
+      .join('')}!include`,
+  ],
+  'mysql/pod/restore.sh': [
+    `cd ${mysql.dataFolder}\n`,
+    `<backup/${mysql.dumpName}\n`,
+    `--datadir="$PWD/${mysql.restoredFolder}"`,
+    `login=${mysql.membersUser}\n`,
+  ],
+  'mysql/pod/readiness.sh': [`--defaults-file=${mysql.clientFile} `, `TO ${mysql.membersUser}@`],
+  'nats/pod/start.sh': [`user: ${system.user}, password: ${system.pass} `],
+  'postgres/pod/start.sh': [
+    postgres.programs,
+    `cd ${postgres.dataFolder}\n`,
+    `port = ${postgres.clientPort}\n`,
+    `PGUSER=${ownRole} `,
+    `"${forAnyRole}$MEMBERS_PASSWORD" >${postgres.passwordFile}\n`,
+    `include '${postgres.settingsFile}'`,
+    `${postgres.tlsFolder}/tls.crt`,
+    `*'${postgres.formedLine}'*`,
+    `*'${postgres.onlyTlsLine}'*) printf %s '${postgres.accessRules('hostssl')}'`,
+    `*) printf %s '${postgres.accessRules('host')}'`,
+    `grep -qF '${postgres.onlyTlsLine}' ${postgres.settingsFile} || echo '${postgres.onlyTlsOptions}'`,
+    `hba_file=${postgres.accessFile} `,
+    `[ -e ${postgres.anewFile} ] || [ -e ${postgres.againFile} ]`,
+    `[ -e ${postgres.restoredFile} ]`,
+    `'${postgres.passedOver}'`,
+    `OWNER app\n${postgresRole}\n`,
+    `'$quoted'\n${postgresRole}\n`,
+    `CREATE SUBSCRIPTION ${upgradeName}_`,
+    obstaclesIn,
+  ],
+  'postgres/pod/restore.sh': [
+    postgres.programs,
+    `--file=backup/${postgres.backupName} --directory=${postgres.restoredFolder}\n`,
+    `truncate -s ${fileBytes} `,
+  ],
+  'postgres/pod/readiness.sh': [postgres.programs, `as ${ownRole} `, postgresRole, `'${upgradeName}%'`],
+  'postgres/pod/upgrade-finish.sh': [
+    `touch ${postgres.againFile}\n`,
+    `exit ${changedCode}\n`,
+    `''${upgradeName}''`,
+  ],
+  'redis/pod/start.sh': [
+    `*'${passwordLine}'*`,
+    `-p ${tlsPort} --tls --cacert ${redis.tlsFolder}/ca.crt`,
+    `'replicaof ${nobody.join(' ')}'`,
+    `in default ${ownUser};`,
+  ],
+  'zookeeper/pod/start.sh': [
+    `cd ${zookeeper.dataFolder}\n`,
+    `${zookeeper.tlsFolder}/tls.crt >${zookeeper.tlsPair}\n`,
+    `$host:${zookeeper.ports.peer}:${zookeeper.ports.election}"`,
+    `$port_setting=${zookeeper.ports.client}\n`,
+    `admin.serverPort=${zookeeper.ports.admin}\n`,
+    voters,
+  ],
+};
+
+for (const [path, wanted] of Object.entries(literals))
+  test(`${path} agrees with the constants in TypeScript`, () => {
+    const text = script(`libs/engines/${path}`);
+    assert.deepEqual(
+      wanted.filter((literal) => !text.includes(literal)),
+      [],
+    );
+  });
