@@ -8,14 +8,14 @@ import { planner } from './planner.ts';
 import { forgetBackups, stepsOn, tellCluster } from './steps.ts';
 
 /**
- * A backup is looked after as a cluster is: by passes of its own, which are recorded and can be asked why. It only reads the
- * cluster whose data it keeps, so it needs no lock of it. `databases` are those that it may be asked to copy.
+ * A Backup has its own recorded reconciles. It only reads the source cluster, so it needs no lock on it. `databases`
+ * are the engines that it can back up.
  */
 export const backupEngine = (databases: readonly Engine[]): Engine<BackupSpec, BackupFacts> => ({
   ...planner,
   owned: [resourceTypes.pod],
   observe: observeBackup(databases.filter(({ copying }) => copying !== undefined)),
-  // How far its pod is and how the members are, no event tells it; to one that has ended nothing happens any more.
+  // No event reports the progress of its pod or the members' state. A finished backup no longer changes.
   look: { answers: ({ resource }) => (resource?.notes?.ended ? {} : undefined), ask: async () => null },
   steps: {
     ...stepsOn(backupResource),

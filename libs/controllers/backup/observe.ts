@@ -27,7 +27,7 @@ export const observeBackup =
     const notes = backupNotesOf(resource);
     const [cluster, pods] = await Promise.all([
       answer(async () => {
-        // Of one that has ended nothing more needs to be known.
+        // A finished backup needs no further facts.
         if (!database || !spec || notes?.ended) return null;
         return clusterFact(database, spec, context);
       }),
@@ -50,14 +50,17 @@ export const observeBackup =
     };
   };
 
-/** The folders of backups that are to be restored. Whoever has begun with that says so beside them, see services/backup/needed.ts. */
+/**
+ * The directories of backups that are about to be restored. A running restore marks them in storage, see
+ * services/backup/needed.ts.
+ */
 async function neededFolders({ key: { namespace }, kube, signal }: ObserveContext): Promise<string[]> {
   const { items } = await kube.list(restoreType, { namespace, signal });
   const specs = items
     .filter(({ metadata }) => !restoreNotesOf(metadata))
     .map((restore) => restore['spec'] as Partial<RestoreSpec> | undefined);
   const named = specs.flatMap((spec) => spec?.backup ?? []);
-  // Which of them it takes is decided when it begins.
+  // The backup is chosen when the restore starts.
   const clusters = specs.flatMap((spec) => (spec?.of && !spec.backup ? [spec.of] : []));
   const isNamed = ({ metadata, spec }: KubeObject) => {
     const { cluster } = (spec ?? {}) as Partial<BackupSpec>;
@@ -72,7 +75,7 @@ async function neededFolders({ key: { namespace }, kube, signal }: ObserveContex
   ];
 }
 
-/** `null` where there is none, or no more. */
+/** `null` if the cluster does not exist. */
 export async function clusterFact(
   database: Engine,
   { cluster: { name }, member }: Pick<BackupSpec, 'cluster' | 'member'>,
@@ -90,7 +93,7 @@ export async function clusterFact(
   const isAsked = (pod: KubeObject) =>
     member === undefined ? isReady(pod) : pod.metadata.name === member && statusOf(pod).phase === 'Running';
   const noted = parseNotes(cluster.metadata.annotations?.[notesAnnotation], Number.POSITIVE_INFINITY);
-  // Before that, members that are ready may have a part of the backup that they begin with, or nothing.
+  // Before that, ready members may be empty or only partly restored.
   const hasOpened = noted.state !== 'recorded' || isOpen(noted.notes);
   const ready = items.filter(
     (pod) => hasOpened && pod.metadata.labels?.[labels.member] !== undefined && isAsked(pod),
@@ -99,7 +102,7 @@ export async function clusterFact(
     parseMemberTls(metadata.annotations?.[tlsAnnotation])?.clients?.own;
   const tls = ready.map(tlsOf).find((files) => files !== undefined);
   const hosts = ready
-    // While they come to speak TLS, or cease to, those are enough that speak it.
+    // During a TLS migration, the members that already use TLS suffice.
     .filter((pod) => tlsOf(pod)?.secret === tls?.secret)
     .map(({ metadata }) => `${metadata.name}.${name}.${namespace}.svc`);
   const place = backupPlace.safeParse(backup).data ?? null;
@@ -119,7 +122,7 @@ export async function clusterFact(
   };
 }
 
-/** Quorate's own image is mostly in the same registry as those of the members. */
+/** Quorate's image is usually in the same registry as the members' images. */
 export function pullSecretsOf(pods: readonly KubeObject[]): { imagePullSecrets?: object[] } {
   const { imagePullSecrets } = (pods[0]?.['spec'] ?? {}) as { imagePullSecrets?: object[] };
   return imagePullSecrets ? { imagePullSecrets } : {};

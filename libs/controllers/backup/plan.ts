@@ -13,16 +13,14 @@ import { type Condition, labelsOf, type Plan, type Step } from '../../reconciler
 
 export const engineName = 'backup';
 
-/** After so many attempts somebody has to look. */
 const mostAttempts = 6;
 
-/** How long to wait before another attempt, in milliseconds: 10 s, 50 s, 4 min, 21 min, 1.7 h. A store may be away for an hour. */
+/** Backoff between attempts: 10 s, 50 s, 4 min, 21 min, 1.7 h. It outlasts a storage outage of an hour. */
 const pauseMs = (attempt: number): number => 2000 * 5 ** attempt;
 
-/** For so long a pod may wait for its start, in milliseconds: for room on a node, for its image and for its Secrets. */
+/** How long a pod may wait for scheduling, its image and its Secrets. */
 const longestStartMs = 10 * 60_000;
 
-/** How soon to ask again how far it is, in milliseconds. */
 const askAgainMs = 2000;
 const lookAgainMs = 10_000;
 
@@ -30,17 +28,17 @@ const lookAgainMs = 10_000;
 export interface Asking {
   engine: string;
   resource: ResourceDefinition;
-  /** The last one has ended, and it is time for another. */
+  /** The previous backup has finished, and the next is due. */
   isDue?: boolean;
-  /** What its pod is told beside the rest, or instead of it. */
+  /** Overrides for the pod's job. */
   job?: Partial<TakeJob>;
-  /** What is noted with each attempt. */
+  /** Extra state to record with each attempt. */
   notes?: Partial<BackupNotes>;
 }
 
 const own: Asking = { engine: engineName, resource: backupResource };
 
-/** How a backup is made. Pure. The situations stand in order of precedence. */
+/** Pure. The situations are in order of precedence. */
 export function plan(
   spec: BackupSpec | undefined,
   facts: BackupFacts,
@@ -49,7 +47,7 @@ export function plan(
 ): Plan {
   const { resource, cluster, pods, kinds } = facts;
   if (spec === undefined || resource === null) {
-    // The garbage collector of Kubernetes takes its pod. What was kept stays where it is.
+    // Kubernetes garbage-collects the pod. The stored files remain.
     return { reason: 'Gone', message: 'the resource is gone', steps: [], status: undefined };
   }
   const { notes } = resource;
@@ -83,14 +81,14 @@ const isStuck = ({ phase, createdAtMs }: BackupPodFact, nowMs: number): boolean 
 
 const podName = ({ engine }: Asking, name: string, attempt: number): string => `${name}-${engine}-${attempt}`;
 
-/** The next attempt: it is noted first, so that each has a folder and a pod of its own. */
+/** Each attempt is recorded first, so that it gets its own directory and pod. */
 function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Asking): Plan {
   const { resource, name, namespace, image } = facts;
   const cluster = facts.cluster.ok ? facts.cluster.value : null;
   const { kind, name: clusterName } = spec.cluster;
   const called = `${kind} ${clusterName}`;
   if (!cluster || !resource) return waiting('NoCluster', `there is no ${called} here`, lookAgainMs);
-  // What a cluster encrypts leaves it encrypted, also for another place.
+  // The cluster's encryption also applies to other destinations.
   const { to = cluster.place?.to, encryption = cluster.place?.encryption } = spec;
   if (!to) {
     const evidence = `neither this backup nor ${called} has a "to"`;
@@ -109,7 +107,7 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
   }
   const attempt = (resource.notes?.ended ? 0 : (resource.notes?.attempt ?? 0)) + 1;
   const about = { kind, namespace, name: clusterName, uid: cluster.uid };
-  // Another of the same cluster may begin in the same second.
+  // Another backup of the same cluster may start in the same second.
   const folder = `${clusterFolder(about)}/${timeName(nowMs)}-${resource.uid.slice(0, 4)}-${attempt}`;
   const source = { to, folder, isEncrypted: encryption !== undefined };
   const notes: BackupNotes = { ...source, attempt, ...(encryption && { encryption }), ...asking.notes };
@@ -189,7 +187,7 @@ function running(notes: BackupNotes, { name, trouble }: BackupPodFact, { progres
   };
 }
 
-/** How it ended is noted before the pod goes that says so. */
+/** Records the result before deleting the pod that reports it. */
 function completed(
   facts: BackupFacts,
   notes: BackupNotes,
@@ -201,7 +199,7 @@ function completed(
   return closing(facts, { ...notes, ended: { at: isoSeconds(nowMs), complete } }, why);
 }
 
-/** An attempt has failed: it is over, or there is a pause before the next. `undefined` where it is time for that. */
+/** After a failed attempt, gives up or backs off. `undefined` once the next attempt is due. */
 function afterFailure(
   facts: BackupFacts,
   notes: BackupNotes,
@@ -221,7 +219,6 @@ function afterFailure(
   return leftMs > 0 ? waiting('Retrying', message, leftMs, 'Running') : undefined;
 }
 
-/** What the step `tellCluster` is given. */
 export interface TellCluster {
   kind: string;
   name: string;
@@ -230,12 +227,12 @@ export interface TellCluster {
   last: Outcome;
 }
 
-/** What the step `forgetBackups` is given: the folders of backups that are no longer kept. */
+/** The directories of expired backups. */
 export interface ForgetBackups {
   folders: string[];
 }
 
-/** How it ended is told to its cluster first, and then noted: what is noted is never done again. */
+/** Reports the result to the cluster before recording it, because recorded work is never repeated. */
 function closing(facts: BackupFacts, notes: BackupNotes, why: string): Plan {
   const { resource, name } = facts;
   const cluster = facts.cluster.ok ? facts.cluster.value : null;
@@ -244,7 +241,7 @@ function closing(facts: BackupFacts, notes: BackupNotes, why: string): Plan {
   const { at = '', complete } = notes.ended ?? {};
   const folders = complete?.deleted ?? [];
   const steps: Step[] = [];
-  // A file of the database's own tools is no backup of the cluster that a drill could take.
+  // A drill cannot restore a file in the database tools' own format.
   if (cluster?.uid && !notes.fileOf) {
     const { kind, name: subject, uid } = cluster;
     const last = { name, at, isComplete: complete !== undefined, message: end.message };
@@ -263,7 +260,7 @@ function ended(notes: BackupNotes, pods: BackupPodFact[]): Plan {
   return { ...outcome(notes), steps: deletePods(pods, 'it has done its work') };
 }
 
-/** What there is to say of a backup that has ended. */
+/** The status of a finished backup. */
 function outcome({ ended: end, folder }: BackupNotes): Omit<Plan, 'steps'> {
   const { complete, failed, at = '' } = end ?? {};
   const reason = complete ? 'Complete' : 'Failed';

@@ -1,5 +1,5 @@
 import { backupResource } from '../../members/backup/backup-resource.ts';
 import { engineName, plan } from './plan.ts';
 
-/** Raise the version with every change of what is decided for the same facts. */
+/** Increment the version whenever the same facts lead to a different plan. */
 export const planner = { name: engineName, version: 2, resource: backupResource, plan };

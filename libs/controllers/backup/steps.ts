@@ -9,7 +9,7 @@ import { recordNotes } from '../../members/steps/state.ts';
 import type { ActContext, Engine, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import type { ForgetBackups, TellCluster } from './plan.ts';
 
-/** Notes on the resource of the cluster how its backup or its drill ended. One that is gone by now needs to know nothing. */
+/** Records a backup's or drill's result on the cluster's resource, if that still exists. */
 export const tellCluster =
   (databases: readonly Engine[]): StepAction =>
   async (
@@ -42,7 +42,7 @@ export async function forgetBackups(
   return { outcome: 'done', detail: gone.map(({ metadata }) => metadata.name).join(', ') };
 }
 
-/** Makes the pod of an attempt. A refusal, such as a quota's, is noted: the next plan would only find that the pod is missing. */
+/** Records a rejection, e.g. by a quota. Otherwise the next plan would only see a missing pod. */
 const createAttempt =
   (definition: ResourceDefinition): StepAction =>
   async (args: CreateObject, context: ActContext): Promise<StepOutcome> => {
@@ -69,7 +69,7 @@ const createAttempt =
     }
   };
 
-/** The steps that write the notes of a backup, whose resource is of this kind. */
+/** The steps that persist the state of a backup resource of this kind. */
 export const stepsOn = (definition: ResourceDefinition): Record<string, StepAction> => ({
   recordNotes: recordNotes(definition),
   createPod: createAttempt(definition),

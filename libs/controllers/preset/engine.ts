@@ -5,7 +5,7 @@ import { observePreset, readPreset } from './observe.ts';
 import { afterPreset, type PresetFacts, planner, presetIn, type TakePreset } from './plan.ts';
 import type { PresetSpec } from './resource.ts';
 
-/** The same database, whose clusters take the preset that they name. For all others nothing changes. */
+/** Wraps an engine so that its clusters apply the Preset that they name. Other clusters are unaffected. */
 export function withPresets(database: Engine): Engine {
   const { resource: definition, look } = database;
   const takePreset = (patch: TakePreset, context: ActContext) =>
@@ -17,7 +17,7 @@ export function withPresets(database: Engine): Engine {
       const preset = await observePreset(definition, context);
       return preset ? { ...(facts as object), preset } : facts;
     },
-    // What has become of a preset, only a pass can tell.
+    // Only a reconcile can detect a change of a Preset.
     ...(look && {
       look: { ...look, answers: (facts) => (presetIn(facts) ? undefined : look.answers(facts)) },
     }),
@@ -25,7 +25,7 @@ export function withPresets(database: Engine): Engine {
   };
 }
 
-/** That of the presets themselves. */
+/** The engine of the Preset kind itself. */
 export const presetEngine = (databases: readonly Engine[]): Engine<PresetSpec, PresetFacts> => ({
   ...planner,
   owned: [],

@@ -4,7 +4,7 @@ import type { Limits } from './resource.ts';
 
 /** The fields of a spec one by one, as presets fill and limit them. Pure. */
 
-/** Each value that has no fields of its own, with the way to it. A list is one value. */
+/** Every leaf value with its path. A list counts as one value. */
 export const leavesOf = (json: unknown, path: string[] = []): [path: string[], value: unknown][] =>
   isFields(json) && (path.length === 0 || Object.keys(json).length > 0)
     ? Object.entries(json).flatMap(([name, inner]) => leavesOf(inner, [...path, name]))
@@ -17,12 +17,12 @@ export const valueAt = (json: unknown, path: string[]): unknown =>
 export const onlyAt = (path: string[], value: unknown): unknown =>
   path.reduceRight((inner, name) => ({ [name]: inner }), value);
 
-/** Which fields are beyond their limits, a sentence each. A field that is not set is within them. */
+/** One sentence per field that violates its limits. Unset fields never do. */
 export function beyond(limits: Limits, spec: unknown): string[] {
   return leavesOf(spec).flatMap(([path, value]) => {
     const field = path.join('.');
     const { min, max, oneOf } = (Object.hasOwn(limits, field) && limits[field]) || {};
-    // What is no amount is within no bound.
+    // A value that is not a quantity violates every bound.
     const amount = (of: unknown) => amountOf(String(of)) ?? Number.NaN;
     const demands = [
       ...(min === undefined || amount(value) >= amount(min) ? [] : [`at least ${min}`]),

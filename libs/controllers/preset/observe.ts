@@ -12,7 +12,7 @@ import { beyond, leavesOf, valueAt } from './fields.ts';
 import { type PresetFact, type Taken, taken, takenAnnotation, type Unusable } from './plan.ts';
 import { type PresetSpec, presetSpec, presetType } from './resource.ts';
 
-/** `undefined` where the cluster needs nothing of a preset, which is then not read. */
+/** `undefined` if the cluster needs no Preset. None is read then. */
 export async function observePreset(
   definition: ResourceDefinition,
   { key, kube, resource, signal }: ObserveContext,
@@ -45,7 +45,7 @@ export async function observePreset(
   return { ...fact, hasClaims };
 }
 
-/** Its spec, or why no cluster of these kinds can take it. */
+/** The Preset's spec, or why no cluster of these kinds can use it. */
 export function readPreset(
   preset: KubeObject,
   definitions: readonly ResourceDefinition[],
@@ -67,7 +67,7 @@ export function readPreset(
     const { type } = along(schema, field.split('.')).at(field.split('.').length) ?? {};
     return type === 'object' || type === 'array';
   });
-  // What is missing, or is wrong only beside other fields, each cluster may put right.
+  // A cluster can still supply missing fields and resolve conflicts between fields.
   const wrong = (definition.spec.safeParse(spec.values).error?.issues ?? []).filter(
     ({ code, path }) => code !== 'custom' && valueAt(spec.values, path.map(String)) !== undefined,
   );
@@ -97,8 +97,8 @@ function isField(schema: Schema, path: string[]): boolean {
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
- * The API server fills in defaults, and does not say which. So a field is the cluster's own where it differs from what an
- * earlier preset gave, or else from the default, or where an apply has noted that it wrote it.
+ * The API server fills in defaults without marking them. A field counts as user-set if it differs from the earlier
+ * Preset's value, or else from the default, or if an apply recorded writing it.
  */
 function ownFields({ spec }: ResourceDefinition, resource: KubeObject, before: Taken | null): string[] {
   const { annotations, managedFields = [] } = resource.metadata;

@@ -6,8 +6,8 @@ import { beyond, leavesOf, onlyAt, valueAt } from './fields.ts';
 import { limits, type PresetSpec, presetResource } from './resource.ts';
 
 /**
- * A cluster takes its preset once: the values are written into its spec, and the limits into an annotation. From then on it
- * needs the preset no more, so nothing that happens to that can reach it. Pure.
+ * A Preset is applied once: its values go into the spec, and its limits into an annotation. Later changes to the
+ * Preset do not affect the cluster. Pure.
  */
 
 export const takenAnnotation = 'quorate.io/preset';
@@ -15,13 +15,16 @@ export const takenAnnotation = 'quorate.io/preset';
 export const taken = z.object({
   name: z.string(),
   limits,
-  /** What presets have filled in, so that another one may replace it. Without lists: secrets are in those. */
+  /**
+   * The values that Presets filled in, so that another Preset can replace them. Lists are omitted, because they can
+   * hold secrets.
+   */
   given: z.looseObject({}),
 });
 
 export type Taken = z.infer<typeof taken>;
 
-/** Among the facts of a cluster only while it has not taken the preset that it names, or is beyond the limits that it took. */
+/** Present only while the cluster has not applied its Preset, or violates the recorded limits. */
 export interface PresetFact {
   name: string;
   /** Of the cluster's resource. */
@@ -31,13 +34,13 @@ export interface PresetFact {
   /** The paths of the fields that the cluster sets itself. */
   own: string[];
   found: Answer<PresetSpec | Unusable>;
-  /** It has notes. */
+  /** The cluster has persisted state. */
   hasBegun?: true;
-  /** Of one that has not begun: a deleted cluster of its name has left claims. */
+  /** Before bootstrap: a deleted cluster of the same name left PVCs. */
   hasClaims?: Answer<boolean>;
 }
 
-/** Why a preset cannot be taken, as the end of a sentence about it. */
+/** Why a Preset is unusable, phrased to end a sentence about it. */
 export interface Unusable {
   problem: string;
 }
@@ -50,13 +53,13 @@ export interface TakePreset {
 
 export const presetReasons = { taking: 'TakingPreset', refused: 'PresetRefused' };
 
-/** No event tells a cluster of its preset, so one that waits for it reads it again after so long, in milliseconds. */
+/** Preset changes trigger no event for a cluster, so a waiting cluster polls. */
 const readAgainMs = 10_000;
 
-/** The fields that must fit the data that there is, in whichever kind has them. */
+/** Fields that must match existing data, in any kind that has them. */
 const boundToData = ['version', 'members', 'size', 'shards', 'replicas', 'storage.size'];
 
-/** The planner of a database, which decides only for a spec that has its preset and keeps to it. */
+/** Wraps a planner so that it only sees specs that have their Preset applied and respect its limits. */
 export const afterPreset = <Database extends Planner>(database: Database): Database => ({
   ...database,
   plan(spec, facts, nowMs) {
@@ -70,7 +73,7 @@ export const presetIn = (facts: unknown) => (facts as { preset?: PresetFact } | 
 function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
   const { name, uid, resourceVersion, found, own, hasBegun, hasClaims } = fact;
   const said = `preset ${name}`;
-  // Who has the values already comes only for limits that may be wider by now.
+  // If the values are already applied, only the limits are refreshed, as they may have widened.
   const before = fact.taken?.name === name ? fact.taken : undefined;
   if (!found.ok || 'problem' in found.value) {
     const { problem } = found.ok
@@ -80,7 +83,7 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
     return refused(`with ${said}, ${beyond(before.limits, spec).join('; ')}`, 'correct the named fields');
   }
   const earlier = fact.taken?.given ?? {};
-  // A cluster that runs without values of a preset runs with its defaults, and an upgrade is no preset's to make or undo.
+  // A running cluster without Preset values uses its defaults. A Preset must not cause or undo an upgrade.
   const isSettled = before !== undefined || (hasBegun && Object.keys(earlier).length === 0);
   const kept = fact.taken ? [...own, 'version'] : own;
   const filled = leavesOf(isSettled ? {} : found.value.values).filter(
@@ -132,7 +135,7 @@ export interface PresetFacts {
   problem: string | null;
 }
 
-/** A preset has passes of its own, which only tell whether it fits its kind. */
+/** Reconciling a Preset only validates it against its kind. */
 export const planner = {
   name: 'preset',
   version: 1,

@@ -10,13 +10,12 @@ import type { FoundSource, RestoreFacts, Target } from './plan.ts';
 import { waiting } from './status.ts';
 import type { Asked } from './verify.ts';
 
-/** What the step `deleteRequest` is given. */
 export interface DeleteRequest {
   name: string;
   uid: string;
 }
 
-/** The end of a drill: the cluster that the backup is of is told of it, and all that the drill has made goes. */
+/** Ends a drill: reports the result to the source cluster, and deletes everything that the drill created. */
 export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
   const { resource, source, target, pods } = facts;
   if (!resource || !source.ok || !target.ok || !pods.ok) return undefined;
@@ -38,7 +37,7 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
     return { ...waiting(isComplete ? 'Proven' : 'Refuted', message, 'Running'), steps };
   };
   const refuted = (message: string, isTold?: boolean) => end({ isComplete: false, message }, isTold);
-  // One that was deleted meanwhile, because there are newer ones, is not refuted by that.
+  // A backup deleted by retention in the meantime has not failed the drill.
   if ('missing' in source.value) return refuted(source.value.missing, !source.value.isGone);
   const unfit = found ? undefined : pods.value.find(({ failed }) => failed?.retryable === false)?.failed;
   if (unfit) return refuted(`the backup cannot be restored: ${unfit.message}`);
@@ -67,7 +66,7 @@ const textOf = (counts: Counts): string =>
     .map(([what, count]) => `${count} ${count === 1 ? what.replace(/s$/, '') : what}`)
     .join(', ');
 
-/** What is missing of that which the backup has, in a sentence. */
+/** One sentence on what the restored data lacks compared with the backup. */
 function lostOf(noted: Counts = {}, restored: Counts): string | undefined {
   const lost = Object.keys(noted).filter(
     (what) => (restored[what] ?? Number.POSITIVE_INFINITY) < (noted[what] ?? 0),
@@ -81,7 +80,7 @@ function lostOf(noted: Counts = {}, restored: Counts): string | undefined {
 
 const readerName = ({ name }: { name: string }): string => `${name}-read`;
 
-/** Lets a pod read all that the restored member has, as a backup of it would. */
+/** Runs a pod that reads all data of the restored member, as a backup would. */
 function reading(
   { resource, namespace }: Asked,
   { members }: Target,
@@ -109,7 +108,7 @@ function reading(
     program,
     imagePullSecrets,
     job: { engine, hosts, ...(tls && { tls }) },
-    // It needs none. A claim may be with the member, on another node.
+    // No destination is needed. A PVC could be attached to the member on another node.
     place: { to: {} },
     metadata: {
       name: subject,

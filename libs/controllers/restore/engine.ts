@@ -41,7 +41,7 @@ import { type CreateCluster, type RestoreFacts, type Source, sizeIn, type Target
 import { planner } from './planner.ts';
 import type { ReplaceData } from './replace.ts';
 
-/** A restore has passes of its own, as a backup has. They make the resource of the new cluster, and nothing else. */
+/** A Restore has its own reconciles, like a Backup. They only create the target cluster's resource. */
 export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec, RestoreFacts> {
   const copied = databases.filter(({ copying }) => copying !== undefined);
   const databaseOf = (kind: string) => copied.find(({ resource }) => resource.kind === kind);
@@ -64,7 +64,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       return withCluster(origin, kind, undefined, context);
     }
     const { of } = spec;
-    // Without a moment, the same Restore would do something else each time that it is applied.
+    // Without a target time, the same Restore would give a different result each time.
     if (spec.backup === undefined && (!of || !at))
       return {
         missing: `neither spec.backup nor spec.from is there, nor spec.of with spec.at`,
@@ -112,7 +112,8 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
         action: 'leave out spec.at',
       };
     const cluster = name === undefined ? undefined : await kube.get(type, key.namespace, name, signal);
-    // The spec has the values of its preset, which may be another one by now, or gone: no restore must depend on it.
+    // The spec already has the Preset's values. A restore must not depend on a Preset that may have changed or been
+    // deleted.
     const { preset: _preset, ...values } = (cluster?.['spec'] ?? {}) as { preset?: string };
     const clusterSpec = cluster?.['spec'] ? values : null;
     const of = cluster ? { name: cluster.metadata.name, uid: cluster.metadata.uid ?? '' } : null;
@@ -136,7 +137,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     context: ObserveContext,
   ): Promise<Target | null> {
     if ('origin' in source) return clusterOf(source.kind, spec, source.origin, context);
-    // With the resource of the backup its kind is gone. What this very restore has begun is known all the same.
+    // Without the Backup resource the kind is unknown, but the cluster that this Restore created can still be found.
     for (const { resource } of copied) {
       const cluster = await clusterOf(resource.kind, spec, undefined, context);
       if (cluster?.isOurs || cluster?.isReplaced) return cluster;
@@ -176,15 +177,15 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       const origin = parseOrigin(text);
       return origin === 'damaged' ? undefined : origin;
     });
-    // From which backup it gets to a moment does not matter, and older ones go.
+    // For PITR the base backup does not matter, and older ones expire.
     const isWanted = ({ folder, at }: Origin) =>
       !wanted || (at === wanted.at && (spec.of !== undefined || folder === wanted.folder));
     const isOurs = (origin: Origin | undefined) => {
       if (!origin || !isWanted(origin)) return false;
       if (origin.restore === asked.restore) return true;
-      // What another one has begun counts for this one where it is the very same backup, and the cluster stays.
+      // A restore started by another resource counts if it uses the same backup and the cluster is not being deleted.
       if (wanted === undefined || deletionTimestamp !== undefined) return false;
-      // Who asks for the same under another name wants to have it once more.
+      // The same request under another name means restoring again.
       return !replace || isNamed(origin, asked);
     };
     const later = [next, begun].find((origin) => origin && isLater(origin, asked));
@@ -236,7 +237,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
         pods,
       };
     },
-    // How far the cluster is, no event tells this one.
+    // No event reports the cluster's progress to the Restore.
     look: {
       answers: ({ resource }) => (resource?.isDone ? {} : undefined),
       ask: async () => null,
@@ -252,7 +253,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     },
   };
 
-  /** Asks the cluster, as it was seen, to put aside what it has and to begin with the backup. */
+  /** Asks the observed cluster to set its data aside and restore the backup. */
   async function replaceData(
     { kind, name, uid, resourceVersion, origin }: ReplaceData,
     context: ActContext,
@@ -263,7 +264,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     return patchAsRead(type, { metadata }, context, { namespace: context.key.namespace, name });
   }
 
-  /** Makes the resource of the new cluster. Where somebody was faster, the next pass says so. */
+  /** Creates the target cluster's resource. The next reconcile reports a conflict. */
   async function createCluster({ object }: CreateCluster, context: ActContext): Promise<StepOutcome> {
     const { kube, signal } = context;
     const type = typeOf(object.kind);
@@ -285,7 +286,7 @@ const isAvailable = (cluster: KubeObject): boolean =>
 
 const askedBy = (resource: KubeObject | undefined) => ({
   restore: resource?.metadata.uid ?? '',
-  // Users of the kinds of other operators delete theirs, and create it again to have the same once more.
+  // With other operators' kinds, users delete and recreate the resource to repeat a restore.
   ...(resource?.kind === restoreType.kind && { restoreName: resource.metadata.name }),
   askedAtMs: timeOf(resource?.metadata.creationTimestamp),
 });
@@ -293,7 +294,7 @@ const askedBy = (resource: KubeObject | undefined) => ({
 const isNamed = (origin: Origin, { restoreName }: { restoreName?: string }): boolean =>
   restoreName !== undefined && origin.restoreName === restoreName;
 
-/** Deletes the drill itself. Kubernetes takes its cluster away, which belongs to it. */
+/** Deletes the drill. Kubernetes garbage-collects its cluster. */
 async function deleteRequest(
   { name, uid }: DeleteRequest,
   { kube, key, signal }: ActContext,

@@ -7,8 +7,8 @@ import { backupNotesOf } from '../../members/backup/state.ts';
 import type { ObserveContext } from '../../reconciler/contract.ts';
 
 /**
- * The last backup of the cluster that was complete by then. One of a single member is no beginning for the log of all, and one that has a
- * place or a key of its own has no log beside it that can be read with it.
+ * The cluster's latest backup completed by then. It skips single-member backups, which are no base for the cluster's
+ * log, and backups with their own destination or key, which have no readable log archive.
  */
 export async function lastBackupOf(
   { kind, name }: NonNullable<RestoreSpec['of']>,

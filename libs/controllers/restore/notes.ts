@@ -6,26 +6,25 @@ import { notesAnnotation } from '../../members/state.ts';
 import type { RecordNotes } from '../../members/steps/state.ts';
 import type { Step } from '../../reconciler/contract.ts';
 
-/** What must be remembered of a restore that is over, on its resource: by then, its backup may be deleted. */
+/** The persisted result of a finished restore. The backup itself may be deleted later. */
 const restoreNotes = z.object({
   isDone: z.literal(true),
-  /** Another one of its name has done the same before, and it has done nothing. */
+  /** An earlier Restore of the same name already did the work. */
   wasBefore: z.literal(true).optional(),
-  /** What its status says beside that. */
+  /** Additional status fields. */
   said: z.looseObject({}).optional(),
-  /** Why its backup did not come into the cluster, and never will: unless somebody corrects the spec, of which this is the generation. */
+  /** Why the restore failed. It is not retried until the spec changes from this generation. */
   failed: z.object({ reason: z.string(), message: z.string(), generation: z.number().optional() }).optional(),
 });
 
 export type RestoreNotes = z.infer<typeof restoreNotes>;
 
-/** `undefined` where it is not over: also where somebody has corrected since what was refused. */
+/** `undefined` if the restore is unfinished, or its rejected spec has since been corrected. */
 export function restoreNotesOf({ annotations, generation = 0 }: ObjectMeta): RestoreNotes | undefined {
   const notes = readAs(restoreNotes, annotations?.[notesAnnotation] ?? '');
   return (notes?.failed?.generation ?? generation) === generation ? (notes ?? undefined) : undefined;
 }
 
-/** What the plan of a restore knows of its own resource. */
 export function ownFacts(metadata: ObjectMeta) {
   const { name, uid = '', resourceVersion = '', generation = 0, creationTimestamp } = metadata;
   const { isDone = false, failed, wasBefore, said } = restoreNotesOf(metadata) ?? {};

@@ -19,32 +19,31 @@ import { type Asked, verified } from './verify.ts';
 
 export interface RestoreFacts {
   namespace: string;
-  /** `null`: it is gone. */
+  /** `null` if the resource no longer exists. */
   resource: {
     name: string;
     uid: string;
     resourceVersion: string;
-    /** Counts the changes of its spec. */
     generation: number;
     createdAtMs: number;
-    /** It is over, whatever becomes of the backup and of the cluster. */
+    /** Final, whatever happens to the backup or the cluster later. */
     isDone: boolean;
     failed?: RestoreNotes['failed'];
     wasBefore?: true;
     said?: RestoreNotes['said'];
   } | null;
   source: Answer<Source>;
-  /** The cluster of the wanted name; `null`: there is none. */
+  /** `null` if the target cluster does not exist. */
   target: Answer<Target | null>;
-  /** Those that read the backup before it replaces anything, or what a drill has restored. */
+  /** Pods that verify the backup before an in-place restore, or read a drill's data. */
   pods: Answer<BackupPodFact[]>;
 }
 
 /** The backup, as far as it is known. */
 export type Source =
-  /** Why it cannot be used: in a sentence, and what a person can do. `isGone`: it was deleted, or never was. */
+  /** Why the backup is unusable, and the remedy. `isGone`: it was deleted or never existed. */
   | { missing: string; action: string; isGone?: true }
-  /** It is being made. */
+  /** The backup is still running. */
   | { awaited: string }
   | FoundSource;
 
@@ -52,17 +51,17 @@ export interface FoundSource {
   origin: Origin;
   apiVersion: string;
   kind: string;
-  /** The spec of the cluster that it is of, if that is still there. */
+  /** The source cluster's spec, if it still exists. */
   clusterSpec: object | null;
   /** See `Copying`. */
   smallest: object;
   isEachAlone?: true;
   isUnpacked?: true;
-  /** The cluster that it is of, if that is still there. */
+  /** The source cluster, if it still exists. */
   of: { name: string; uid: string } | null;
-  /** It is of this member alone, as the others were lost. */
+  /** Set for a single-member backup, taken after the others were lost. */
   member?: string;
-  /** What it has at least, where that was counted. */
+  /** Lower bounds of its content, if counted. */
   counts?: Counts;
 }
 
@@ -70,39 +69,37 @@ export interface Target {
   uid: string;
   resourceVersion: string;
   isDeleting: boolean;
-  /** One of its name has asked for that, which is gone. */
+  /** A deleted Restore of the same name requested it. */
   wasBefore?: true;
-  /** It begins with this very backup, as this very Restore has asked for, or one of its name that is gone. */
+  /** The cluster starts from this backup, at the request of this Restore or a deleted one of the same name. */
   isOurs: boolean;
-  /** It is asked to put aside what it has, and to begin with this backup. */
+  /** An in-place restore of this backup has been requested. */
   isReplaced: boolean;
-  /** A restore that was asked for after this one has given it another backup, or is about to: the folder of that. */
+  /** The directory of the backup that a later Restore has restored into it, or is about to. */
   laterBackup?: string;
-  /** Clients are served, as its status says. */
+  /** Its status reports it as available. */
   serves: boolean;
-  /** It has formed: from now on it is a cluster as any other. */
+  /** It has formed, and is an ordinary cluster from now on. */
   formed: boolean;
   /** A member still mounts the PVC of the backup, and is about to restart without it. */
   mountsBackup?: true;
-  /** What it has stays when its members end, as they have claims; or it serves nobody any more. */
+  /** Stopping its members is safe: they have PVCs, or the cluster is already unavailable. */
   mayEnd: boolean;
   createdAtMs: number;
-  /** How large the volumes of its members are to be. */
+  /** The requested PVC size. */
   size?: string | undefined;
-  /** With what the images of its members are pulled. */
   imagePullSecrets?: object[];
   /** What the restore cannot keep. */
   warning?: string;
-  /** How to come to them, where a drill reads what they have. */
+  /** How to connect to the members, for a drill. */
   members?: ClusterFact | null;
 }
 
-/** What the step `createCluster` is given. */
 export interface CreateCluster {
   object: KubeObject;
 }
 
-/** How a backup becomes a cluster. All that is done to the members is decided in the passes of that cluster. Pure. */
+/** Pure. The target cluster's own reconciles handle its members. */
 export function plan(
   spec: RestoreSpec | undefined,
   facts: RestoreFacts,
@@ -126,7 +123,7 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
       status: undefined,
     };
   if (resource.failed) return failed(resource.failed);
-  // Told alike when it is done and ever after: who looks seldom misses nothing.
+  // The message stays the same after completion, so that a late reader misses nothing.
   const done = `${spec.cluster.name} has begun with the backup`;
   const doneBefore = `${done} before, by a Restore of this name. To go back to it once more, choose another name`;
   if (resource.isDone) return served(resource.wasBefore ? doneBefore : done);
@@ -183,7 +180,7 @@ function created(
   };
   const { pod } = wanted as { pod?: { imagePullSecrets?: object[] } };
   const looking = {
-    // A member that finds it damaged tries again for ever, and nobody looks at the members of a drill.
+    // A member retries a corrupt backup forever, and a drill's members are not monitored.
     command: spec.drill ? ('verify' as const) : ('reach' as const),
     origin,
     size: origin.at === undefined ? undefined : sizeIn(wanted),
@@ -202,7 +199,7 @@ function created(
         name,
         namespace,
         annotations: { [originAnnotation]: formatOrigin(origin) },
-        // That of a drill goes with it.
+        // A drill's cluster is deleted with the drill.
         ...(spec.drill && { ownerReferences: [ownerOf(resource)] }),
       },
       spec: wanted,
@@ -213,7 +210,7 @@ function created(
   return { ...waiting('Creating', why, 'Running'), steps };
 }
 
-/** How large the volumes are that this spec asks for: some kinds say it in a field, others have a whole claim. */
+/** The requested PVC size. Some kinds have a size field, others a full PVC spec. */
 export function sizeIn(spec: object): string | undefined {
   const { storage, volumeClaimTemplate } = spec as {
     storage?: { size?: string };
@@ -222,7 +219,7 @@ export function sizeIn(spec: object): string | undefined {
   return storage?.size ?? volumeClaimTemplate?.spec?.resources?.requests?.storage;
 }
 
-/** As small as its database allows, and nothing of it is left. */
+/** The smallest cluster that the database allows, with no data retained. */
 const drillSpec = (
   clusterSpec: { storage?: object; config?: object } | null,
   smallest: { config?: object },

@@ -1,5 +1,5 @@
 import { engineName, restoreResource } from '../../members/backup/restore-resource.ts';
 import { plan } from './plan.ts';
 
-/** Raise the version with every change of what is decided for the same facts. */
+/** Increment the version whenever the same facts lead to a different plan. */
 export const planner = { name: engineName, version: 4, resource: restoreResource, plan };

@@ -6,15 +6,14 @@ import type { FoundSource, Target } from './plan.ts';
 import { waiting } from './status.ts';
 import { type Asked, over, verified } from './verify.ts';
 
-/** A backup replaces what a cluster has: only when it was read and found whole. The cluster does the rest. Pure. */
+/** In-place restore. It is requested only after the backup is verified, and the cluster does the rest. Pure. */
 
-/** What the step `replaceData` is given. */
 export interface ReplaceData {
   kind: string;
   name: string;
   uid: string;
   resourceVersion: string;
-  /** As the annotation says it. */
+  /** The annotation's value. */
   origin: string;
 }
 
@@ -27,7 +26,7 @@ export function replaced(
   asking: Asking,
 ): Plan {
   const { name, replace } = spec.cluster;
-  // A drill that cannot begin is refuted in time.
+  // A drill that cannot start fails by timeout.
   if (!replace && spec.drill) return waiting('ClusterExists', `there is a cluster ${name} already`);
   if (!replace) {
     const other =

@@ -2,8 +2,6 @@ import type { RestoreState } from '../../members/backup/restore-resource.ts';
 import type { Plan } from '../../reconciler/contract.ts';
 import type { RestoreNotes } from './notes.ts';
 
-/** What a Restore says of itself. */
-
 const lookAgainMs = 2000;
 
 const status = (

@@ -11,32 +11,34 @@ import { noteEnd } from './notes.ts';
 import type { RestoreFacts } from './plan.ts';
 import { failed, waiting } from './status.ts';
 
-/** Before anything is touched, a pod reads the backup, or looks at least whether its log leads to the wanted moment. Pure. */
+/** Before anything changes, a pod reads the backup, or at least checks that the log reaches the target time. Pure. */
 
-/** Of a restore that is there. */
 export type Asked = Pick<RestoreFacts, 'namespace' | 'resource' | 'pods'> & { resource: object };
 
-/** So long a restore may take until its backup is known to be whole, in milliseconds. What clients write after that is not replaced. */
+/** Deadline for verifying the backup. After it, the restore no longer overwrites client writes. */
 const longestWaitMs = 24 * 3_600_000;
 
 export interface Verifying extends Pick<JobPod, 'clusterName' | 'imagePullSecrets' | 'program'> {
   command: 'verify' | 'reach' | 'load';
-  /** Where the same pod then loads it. */
+  /** Set if the same pod also loads the backup. */
   into?: LoadJob['into'];
   origin: Origin;
-  /** How large the volume of each member is, as the spec says it; `undefined` if room is not checked. */
+  /** The PVC size from the spec. `undefined` skips the disk space check. */
   size: string | undefined;
-  /** What is true of the cluster where this fails, in a sentence. */
+  /** One sentence on the cluster's state if verification fails. */
   untouched: string;
 }
 
-/** It is over. That is noted for good: else it would go on weeks later, as soon as the cluster is gone, or serves nobody for a moment. */
+/**
+ * Records a final failure. Otherwise the restore could resume weeks later, once the cluster is deleted or briefly
+ * unavailable.
+ */
 export const over = ({ resource }: Asked, reason: string, message: string): Plan => ({
   ...failed({ reason, message }),
   steps: [noteEnd(resource, message, { failed: { reason, message } })],
 });
 
-/** The pod that has found all well; or what there is to do and to say until then. */
+/** The pod that verified the backup, or the plan until then. */
 export function verified(
   facts: Asked,
   { untouched, ...wanted }: Verifying,
@@ -69,7 +71,7 @@ export function verified(
   return plan({ ...waiting('Retrying', evidence), steps: tryAgain(pod, 'the backup is read again', nowMs) });
 }
 
-/** Of another backup, another pod tells. */
+/** Each backup gets its own pod. */
 function readerName(
   { clusterName, origin: { folder, at } }: Omit<Verifying, 'untouched'>,
   { engine }: Asking,
@@ -78,7 +80,7 @@ function readerName(
   return `${clusterName}-verify-${digest(what).slice(0, 8)}`;
 }
 
-/** What a pod has loaded counts for the very request that made it, as that was then. */
+/** A pod's load counts only for the uid and generation of the request that created it. */
 export const loaderName = ({ name, uid, generation }: Asked['resource']): string =>
   `${name}-load-${digest([uid, generation]).slice(0, 8)}`;
 

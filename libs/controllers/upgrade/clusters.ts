@@ -5,30 +5,30 @@ import type { Blocked } from '../../reconciler/contract.ts';
 
 /** What an upgrade knows of a cluster, from its resource. Pure. */
 
-/** On a cluster: the uid of the Upgrade that has set its version, written together with that. */
+/** On a cluster: the uid of the Upgrade that set its version, in the same write. */
 export const upgradeAnnotation = 'quorate.io/upgrade';
 
 export interface ClusterFact extends Health {
   /** `<namespace>/<name>` */
   name: string;
-  /** What its spec asks for, without a build that the upgrade keeps. */
+  /** The version in its spec, without a build suffix that the upgrade preserves. */
   version: string;
-  /** The name of its image, where the tag of that is its version. */
+  /** The image name, if its tag is the version. */
   image?: string;
-  /** That is a later one than the upgrade leads to. */
+  /** Its version is newer than the target. */
   isAhead?: true;
   /** This upgrade has set its version. */
   isTold?: true;
 }
 
 export interface Health {
-  /** Why it is not well; absent where it is. */
+  /** Why it is unhealthy. Absent if it is healthy. */
   unwell?: string;
-  /** It is at work on an edit, which may take members away for a while. */
+  /** It is applying an edit, which may take members down for a while. */
   isBusy?: true;
-  /** Since when it is blocked or degraded, in milliseconds since 1970. */
+  /** When it became blocked or degraded, in Unix milliseconds. */
   troubledSinceMs?: number;
-  /** When it last began or ceased to serve with all members. */
+  /** When it last gained or lost full availability. */
   changedAtMs: number;
 }
 
@@ -57,11 +57,12 @@ export function versionOf(cluster: KubeObject): string {
   return version ?? partsOf(image).tag;
 }
 
-/** Its image is named by a digest, which says that no tag is to move it. */
+/** An image pinned by digest must not be changed by tag. */
 export const isPinned = (cluster: KubeObject): boolean => versionOf(cluster).includes('@');
 
 /**
- * `17.12-alpine` is `17.12` of the build `-alpine`, which an upgrade to a plain number keeps. What marks a prerelease is no build.
+ * Splits `17.12-alpine` into `17.12` and the build `-alpine`, which an upgrade to a bare version preserves. A
+ * prerelease suffix is not a build.
  */
 export function versionAndBuild(cluster: KubeObject, to: string): { version: string; build: string } {
   const whole = versionOf(cluster);
@@ -107,7 +108,7 @@ export const isBehind = ({ version, isAhead }: ClusterFact, to: string): boolean
 
 const majorOf = (version: string) => /^v?(\d+)(?:$|[.+-])/.exec(version)?.[1];
 
-/** Why an upgrade of these chosen clusters would likely do more than was meant, if it would. */
+/** Why upgrading these clusters would probably do more than intended, if so. */
 export function overreach(
   clusters: ClusterFact[],
   { to, allowMajor }: { to: string; allowMajor: boolean },
@@ -131,7 +132,7 @@ export function overreach(
   };
 }
 
-/** It is well only where the status says so of the present spec. */
+/** Healthy only if the status says so for the current generation. */
 export function healthOf(cluster: KubeObject, status: Status): Health {
   const { conditions = [], currentVersion = '', observedGeneration } = status;
   const { version, image, paused } = specOf(cluster);

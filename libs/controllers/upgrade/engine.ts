@@ -9,7 +9,7 @@ import { observeUpgrade } from './observe.ts';
 import { planner, type SetVersion, type UpgradeFacts } from './plan.ts';
 import { type UpgradeSpec, upgradeResource, upgradeType } from './resource.ts';
 
-/** An upgrade has passes of its own. They set the version in the spec of clusters, and nothing else. */
+/** An Upgrade has its own reconciles. They only set the version in the clusters' specs. */
 export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec, UpgradeFacts> {
   async function setVersion(
     { kind, cluster, from, to }: SetVersion,
@@ -40,7 +40,7 @@ export function upgradeEngine(databases: readonly Engine[]): Engine<UpgradeSpec,
   };
 }
 
-/** All of an upgrade that its plans go by. */
+/** The parts of an Upgrade that its plans depend on. */
 const standingOf = (upgrade: KubeObject | undefined): string =>
   JSON.stringify([
     upgrade?.metadata.uid,

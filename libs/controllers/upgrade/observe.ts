@@ -16,7 +16,7 @@ import { clusterFact, editedTo, healthOf, isPinned, nameOf } from './clusters.ts
 import { asking, planner, type UpgradeFacts, upgradeNotes } from './plan.ts';
 import { type UpgradeSpec, upgradeSpec, upgradesByLabel } from './resource.ts';
 
-/** The clusters that an Upgrade of this namespace may take, in the order in which it does. Throws as `Kube.list` does. */
+/** The clusters that an Upgrade in this namespace may upgrade, in order. Throws like `Kube.list`. */
 export async function chosenClusters(
   database: Engine,
   { selector }: UpgradeSpec,
@@ -34,19 +34,18 @@ export async function chosenClusters(
     .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
 }
 
-/** Such a cluster is there for minutes, to try a backup with the version that made it. */
+/** A drill's cluster lives for minutes, and must keep the backup's version. */
 const isOfDrill = ({ metadata: { ownerReferences = [] } }: KubeObject): boolean =>
   ownerReferences.some(
     ({ apiVersion, kind }) => apiVersion === apiVersionOf(restoreType) && kind === restoreType.kind,
   );
 
-/** So many clusters are asked at a time. */
 const askedAtOnce = 5;
 
-/** For so long a pass foresees whole upgrades, in milliseconds. A worker whose pass takes ten minutes counts as stuck. */
+/** Time budget for forecasts in one reconcile. A worker counts as stuck after ten minutes. */
 const longestForeseeingMs = 5 * 60_000;
 
-/** What is wrong with a cluster that has the new version in its spec: is it well, is its next step blocked, or any step? */
+/** What to check with the new version in the spec: health, a blocked next step, or any blocked step. */
 type Question = 'health' | 'next step' | 'all steps';
 
 export async function observeUpgrade(
@@ -71,7 +70,7 @@ export async function observeUpgrade(
   const answers: string[] = [];
   const beganMs = performance.now();
   while (waiting.length > 0) {
-    // One that is blocked refuses the upgrade, and a forecast costs up to a second.
+    // One blocked cluster already rejects the upgrade, and a forecast costs up to a second.
     const isWorthIt = answers.length === 0 && performance.now() - beganMs < longestForeseeingMs;
     const ahead = isWorthIt ? 'all steps' : 'next step';
     const some = waiting.splice(0, askedAtOnce).map(async (cluster) => {
@@ -83,7 +82,7 @@ export async function observeUpgrade(
   return { ...facts, answers };
 }
 
-/** What passes of this cluster would find wrong. A block at present is an answer to every question. */
+/** The problems that reconciling this cluster would find. A current block is reported for every question. */
 async function ask(
   database: Engine,
   resource: KubeObject,
@@ -98,7 +97,7 @@ async function ask(
   const { facts, objects } = await observeAhead(database, { key, kube, resource, signal }, true);
   const nowMs = Date.now();
   const { spec, plan } = decide(database, { spec: resource['spec'], deleting: false, facts, nowMs });
-  // The rules of the database speak only once the preset is taken.
+  // The database's rules apply only after the Preset is applied.
   if (plan.reason === presetReasons.taking)
     return ask(database, mergePatch(resource, plan.steps[0]?.args) as KubeObject, question, context);
   if (plan.blocked) return plan.blocked.evidence;

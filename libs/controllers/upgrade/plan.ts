@@ -7,18 +7,18 @@ import { type ClusterFact, isBehind, overreach } from './clusters.ts';
 import { type UpgradeSpec, type UpgradeState, upgradeResource, waveEnds } from './resource.ts';
 
 /**
- * An upgrade edits the version of clusters as a person would, and their own passes do the rest. All that it must remember is noted
- * on its resource before it acts on it. Pure.
+ * An Upgrade edits each cluster's version as a user would, and the clusters' reconciles do the rest. It persists its
+ * state on its resource before acting on it. Pure.
  */
 
 export const upgradeNotes = z.object({
   /** A digest of what it began with. */
   begunAs: z.string(),
-  /** In the order in which they are taken, each with the version that it had, and whether it was gone before its wave. */
+  /** In upgrade order, each with its previous version, and whether it was deleted before its wave. */
   clusters: z.array(z.object({ name: z.string(), from: z.string(), isGone: z.literal(true).optional() })),
-  /** The wave that has begun last, from 0. */
+  /** The most recently started wave, from 0. */
   wave: z.number().int().min(0),
-  /** Since when all up to that wave are well, and what they said then of their last change. */
+  /** Since when all clusters up to that wave are healthy, and their last change as reported then. */
   well: z.object({ sinceMs: z.number(), changedAtMs: z.number() }).optional(),
   end: z.object({ state: z.enum(['Stopped', 'Complete']), message: z.string() }).optional(),
 });
@@ -27,9 +27,9 @@ type Notes = z.infer<typeof upgradeNotes>;
 
 export interface UpgradeFacts {
   resource: { uid: string; resourceVersion: string; notes: Notes | null } | null;
-  /** Those that it may take, by name; `null` where no database has its kind. */
+  /** The eligible clusters, by name. `null` if no engine has that kind. */
   clusters: ClusterFact[] | null;
-  /** What is wrong with those that the plan wanted asked, by what their members have said in this very pass. */
+  /** Problems of the queried clusters, from their members' answers in this reconcile. */
   answers?: string[];
 }
 
@@ -44,11 +44,11 @@ export interface SetVersion {
 /** The reason of a plan that needs `answers` of the clusters that it is `about`. */
 export const asking = 'Asking';
 
-/** The notes of more would not fit into an annotation. */
+/** The state of more clusters would not fit in an annotation. */
 const mostClusters = 1000;
-/** So many get their version in one pass: then it looks whether one has failed. */
+/** Clusters edited per reconcile, before checking for failures again. */
 const mostAtOnce = 20;
-/** What blocks or hinders a cluster for longer, or for `wellFor`, is a failure. In milliseconds. */
+/** A cluster that is blocked or degraded for longer than this, or for `wellFor`, has failed. */
 const patienceMs = 60_000;
 
 interface World {
@@ -76,7 +76,7 @@ function plan(spec: UpgradeSpec | undefined, facts: UpgradeFacts, nowMs: number)
   const { reason, message } = decided;
   const isOver = notes?.end !== undefined || spec.paused;
   return {
-    // No event tells an upgrade of its clusters.
+    // Cluster changes trigger no event for an Upgrade.
     ...(!isOver && { requeueAfterMs: Math.min(Math.max(wellForMs / 10, 1000), 30_000) }),
     ...decided,
     steps,
@@ -123,7 +123,7 @@ function begin(world: World): Decided {
   }
   const unmeant = overreach(clusters, spec);
   if (unmeant) return refused('Overreaching', unmeant);
-  // Who has the version already, e.g. from an upgrade that was stopped, counts as a wave before the first.
+  // Clusters already on the version, e.g. from a stopped Upgrade, count as a wave before the first.
   const unwell = clusters.filter(({ version, unwell }) => version === spec.to && unwell);
   if (unwell.length > 0) return { ...waitingFor(unwell), state: 'Waiting' };
   if (!answers) return { ...ask(behind), state: 'Waiting' };
@@ -189,7 +189,7 @@ function goOn(world: World, notes: Notes): Decided {
     const message = `${allWell}, and must stay so until ${new Date(untilMs).toISOString()}`;
     return { state: 'Running', reason: 'Watching', message };
   }
-  // A status is as old as the last pass, and Quorate may have been away. So the members themselves have the last word.
+  // A status can be stale if Quorate was down, so confirm with the members.
   if (!answers) return ask(present);
   if (answers.length > 0) return note(world, unsettled, 'Waiting', `waiting for ${some(answers)}`);
   if (notes.wave + 1 >= ends.length) return end(world, notes, 'Complete', allWell);
@@ -203,7 +203,7 @@ function goOn(world: World, notes: Notes): Decided {
   return note(world, { ...unsettled, clusters: marked, wave: notes.wave + 1 }, 'NextWave', message);
 }
 
-/** Why this cluster of a wave that has begun stops everything, if it does. */
+/** Why this cluster in a started wave stops the Upgrade, if it does. */
 function failureOf(
   { spec, wellForMs, nowMs }: World,
   { cluster, from, isEarlier }: { cluster: ClusterFact | undefined; from: string; isEarlier: boolean },
@@ -275,5 +275,5 @@ function ended({ state, message }: NonNullable<Notes['end']>): Decided {
   return { state, reason: state, message, ...(state === 'Stopped' && { blocked }) };
 }
 
-/** Raise the version with every change of what is decided for the same facts. */
+/** Increment the version whenever the same facts lead to a different plan. */
 export const planner = { name: 'upgrade', version: 2, resource: upgradeResource, plan };

@@ -4,8 +4,8 @@ import { duration } from '../../members/spec/duration.ts';
 import { observedStatus } from '../../reconciler/status.ts';
 
 /**
- * On a cluster: the other namespace whose Upgrades may take it. Without such consent, whoever may make an Upgrade could edit the
- * clusters of all teams.
+ * On a cluster: another namespace whose Upgrades may upgrade it. Without this opt-in, permission to create an Upgrade
+ * would allow editing every team's clusters.
  */
 export const upgradesByLabel = 'quorate.io/upgrades-by';
 
@@ -96,7 +96,7 @@ export const upgradeResource = {
 
 export const upgradeType = resourceTypeOf(upgradeResource);
 
-/** How many of so many clusters have the new version after each wave. No wave is empty. Pure. */
+/** Cumulative cluster counts after each wave. No wave is empty. Pure. */
 export function waveEnds(waves: UpgradeSpec['waves'], count: number): number[] {
   const asked = waves.map((wave) =>
     typeof wave === 'number' ? wave : Math.ceil((Number.parseInt(wave, 10) * count) / 100),

@@ -9,20 +9,20 @@ import type { Rules, Template } from '../rules.ts';
 import { dataOf, entriesOf } from './password.ts';
 
 /**
- * What an application has to know of a cluster, in a Secret that its pods can use as it is ("Service Binding Specification for
- * Kubernetes"). Nobody watches Secrets, so each pass looks at it. Plans know only whether it is as it should be.
+ * The connection Secret for applications ("Service Binding Specification for Kubernetes"). Secrets are not watched, so
+ * every reconcile reads it. Plans see only whether it is current.
  */
 
 export const bindingSecretName = (cluster: string): string => `${cluster}-app`;
 
 export interface BindingFact {
-  /** `outdated`: something of it has changed. `foreign`: it is not of this cluster, and is left alone. */
+  /** `foreign`: the Secret belongs to something else, and is never changed. */
   state: 'missing' | 'outdated' | 'current' | 'foreign';
-  /** It tells applications to come with TLS. */
+  /** It directs applications to TLS. */
   hasTls?: true;
-  /** When it last turned them to TLS or from it, in milliseconds since 1970. Members wait until they know that. */
+  /** When it last switched to or from TLS, in Unix milliseconds. Members wait for applications to pick that up. */
   changedAtMs?: number;
-  /** The same for another port alone. */
+  /** As `changedAtMs`, for a change of the port only. */
   portChangedAtMs?: number;
 }
 
@@ -30,7 +30,7 @@ export interface BindingFact {
 export const changedAtAnnotation = 'quorate.io/changed-at';
 export const portChangedAtAnnotation = 'quorate.io/port-changed-at';
 
-/** All of it that is no secret. */
+/** The non-secret connection details. */
 export interface Address {
   type: string;
   host: string;
@@ -38,9 +38,9 @@ export interface Address {
   scheme: string;
   user?: string;
   database?: string;
-  /** The end of the URI. */
+  /** Query string of the URI. */
   options?: string;
-  /** With TLS, this is there as well. */
+  /** Added to the URI with TLS. */
   tlsOption?: string;
   /** With TLS, this is the port. */
   tlsPort?: number;
@@ -62,10 +62,10 @@ export function addressFor(rules: Rules, cluster: ClusterName, template: Templat
   };
 }
 
-/** What of it has to be read. */
+/** The connection details that come from Secrets. */
 export interface ClientAccess {
   password?: string | undefined;
-  /** Who has issued the certificates of members, in PEM, where clients come with TLS. */
+  /** The CA certificate in PEM, if clients use TLS. */
   authority?: string | undefined;
 }
 
@@ -75,7 +75,7 @@ export function bindingEntries(
   { password, authority }: ClientAccess,
 ): Record<string, string> {
   const login = password === undefined ? '' : `${user}:${encodeURIComponent(password)}@`;
-  // A scheme with TLS is called after the one without, as `https` is.
+  // A TLS scheme is derived from the plaintext one, like `https`.
   const isSecure = authority !== undefined;
   const port = (isSecure && tlsPort) || plainPort;
   const secure = isSecure && tlsOption === undefined ? 's' : '';
@@ -93,7 +93,7 @@ export function bindingEntries(
   };
 }
 
-/** `null` where nobody can say what it should be: the resource is gone, or its spec is refused. */
+/** `null` if the content cannot be determined: the resource is gone, or its spec is invalid. */
 export async function readBinding(
   rules: Rules,
   { key, kube, resource, signal }: ObserveContext,
@@ -120,6 +120,6 @@ export async function readBinding(
   };
 }
 
-/** That of an earlier cluster of this name, or a restored one, becomes this one's. */
+/** The Secret of an earlier cluster with this name, or a restored one, is adopted. */
 export const isBindingOf = (rules: Rules, key: ClusterKey, secret: KubeObject): boolean =>
   ownerOf(rules, secret)?.name === key.name || isMadeFor(secret, key, undefined);

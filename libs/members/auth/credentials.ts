@@ -8,33 +8,33 @@ import { readCertificates, secretReader } from '../tls/read.ts';
 import { type Passwords, readPassword } from './password.ts';
 import { readUsers } from './users.ts';
 
-/** What it takes to speak to a member. Never part of a fact, a plan or a message. */
+/** Credentials for a member. Never part of a fact, a plan or a message. */
 export interface Credentials {
   passwords?: Passwords | undefined;
-  /** Where it speaks TLS. */
+  /** Set if the member uses TLS. */
   tls?: TrustedName | undefined;
 }
 
-/** Who has issued the certificate of a member, in PEM, and a name that this is good for. */
+/** The CA certificate in PEM, and a name that the member's certificate covers. */
 export interface TrustedName {
   authority: string;
   name: string;
-  /** What Quorate shows of itself, where a member asks for that: its certificate, and the key of it. */
+  /** Quorate's client certificate and key, for mutual TLS. */
   pair?: { cert: string; key: string } | undefined;
 }
 
-/** How a member is spoken to: for how long at most, and with what it takes. */
+/** The timeout and credentials for connecting to a member. */
 export interface MemberOptions {
   timeoutMs: number;
   signal: AbortSignal;
-  /** That of members. */
+  /** The members' password. */
   password?: string | undefined;
   tls?: TrustedName | undefined;
 }
 
 /**
- * Gathers the facts where members have passwords, and speak TLS with the certificate that Quorate makes if the spec has `tls`.
- * `known` tells all who speak to a member what that takes, by its address.
+ * Observes members that have passwords, and Quorate's certificate if the spec has `tls`. It fills `known` with the
+ * credentials for each address.
  */
 export async function observeWithCredentials<Said>(
   rules: Rules,
@@ -75,7 +75,7 @@ export async function observeWithCredentials<Said>(
   };
   const isUsed = facts.pods.ok && filesUsed(facts.pods.value).length > 0;
   const noted = facts.resource?.notes;
-  // Who returns with all others needs it again.
+  // It is needed again when all members restart together.
   const isNoted = noted?.state === 'recorded' && noted.notes.tls !== undefined;
   const certificates = await readCertificates(
     rules,

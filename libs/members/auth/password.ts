@@ -7,31 +7,33 @@ import { isMadeFor } from '../objects/owned.ts';
 import type { Rules } from '../rules.ts';
 
 /**
- * The password of a cluster, for its clients and between its members. It is in a Secret of the cluster's own, from which
- * members have it when they start. While it is changed, that holds two, and members take both. Plans know only of which
- * version the Secret is; its values are read by who speaks to members.
+ * The cluster's password, for clients and between members. Members read it from the cluster's own Secret at start.
+ * During a rotation the Secret holds two, and members accept both. Plans see only its version, never the values.
  */
 
 export const passwordSecretName = (cluster: string): string => `${cluster}-password`;
 
-/** How the line of a member's settings begins that says which version of its password it has. */
+/** Prefix of the config line that holds the password version. */
 export const passwordLine = '# password ';
 
-/** Of a database that is told its password in another way. */
+/** For a database that gets its password in another way. */
 export const withoutPassword = (text: string): string =>
   text.replace(RegExp(`^${passwordLine}.*\n`, 'm'), '');
 
 export interface PasswordFact {
   version: string;
-  /** Where members have one of their own, which is on their volumes, too: the claims that the Secret lives as long as, by uid. */
+  /**
+   * The uids of the PVCs that the Secret is retained for, if the members' own password is also stored on their
+   * volumes.
+   */
   keptFor?: string[];
-  /** Members take a second one as well: the one to come, or the one of before. */
+  /** The second password that members accept during a rotation. */
   other: 'next' | 'previous' | null;
-  /** The spec names a Secret that has it. */
+  /** The spec names a source Secret. */
   isGiven?: true;
   /** Nothing shows that Quorate has made it, so it is never written. */
   isForeign?: true;
-  /** That Secret has another one. */
+  /** The source Secret has a different password. */
   isOutdated: boolean;
 }
 
@@ -39,7 +41,7 @@ export interface PasswordFact {
 export interface Passwords {
   password: string;
   other?: string;
-  /** With which members and Quorate come to members, where that is another one than clients have. */
+  /** The password for members and Quorate, if it differs from the clients'. */
   members?: string;
 }
 
@@ -60,8 +62,8 @@ export const dataOf = (entries: Data): Data =>
   );
 
 /**
- * Which version of its passwords the Secret has. Where members have one, which nobody can guess, it names the values alone: the
- * Secret may change its owners.
+ * The version of the Secret's passwords. With an unguessable members' password it depends on the values only, so the
+ * Secret can change owners.
  */
 export function versionOf(secret: KubeObject | undefined): string {
   const { members, ...values } = entriesOf(secret);
@@ -69,7 +71,7 @@ export function versionOf(secret: KubeObject | undefined): string {
   return createHmac('sha256', members).update(sortedJson(values)).digest('hex').slice(0, 12);
 }
 
-/** What is known of the password, and apart from that its values. `null`: the cluster has none. */
+/** The password's facts and, separately, its values. `null` if the cluster has none. */
 export async function readPassword(
   rules: Rules,
   { key, kube, resource, signal }: ObserveContext,
@@ -80,7 +82,8 @@ export async function readPassword(
   try {
     const secret = await read(passwordSecretName(key.name));
     const { ownerReferences: owners = [] } = secret?.metadata ?? {};
-    // That of an earlier cluster of this name is about to go; one that a person has made stays, and one that its claims keep.
+    // The Secret of an earlier cluster with this name is about to be deleted, unless a user created it or PVCs retain
+    // it.
     const controller = secret && controllerOf(secret);
     const isOwn = controller === undefined || controller.uid === resource?.metadata.uid;
     const { password, next, previous, members } = entriesOf(isOwn ? secret : undefined);

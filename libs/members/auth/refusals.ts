@@ -2,7 +2,7 @@ import type { Cause } from '../status/degraded.ts';
 import type { World } from '../world.ts';
 
 /**
- * A member that refuses Quorate's login, or says that it is too busy, is alive. Engines tell so by an error whose code ends in
+ * A member that rejects Quorate's login or reports overload is alive. Engines signal that with an error code ending in
  * `_LOGIN_REFUSED` or `_TOO_BUSY`. Pure.
  */
 
@@ -11,7 +11,7 @@ function refusalOf({ facts }: World, name: string): { isBusy: boolean; error: st
   return /_(LOGIN_REFUSED|TOO_BUSY)$/.test(code) ? { isBusy: code.endsWith('BUSY'), error } : undefined;
 }
 
-/** Why a primary that did not answer the question is not lost all the same. */
+/** Evidence that an unresponsive primary is still alive. */
 export function signOfLife(world: World, name: string): string | undefined {
   const isRunning = world.pods.some((pod) => pod.name === name && !pod.deleting);
   const refusal = isRunning ? refusalOf(world, name) : undefined;

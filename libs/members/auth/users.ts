@@ -8,8 +8,8 @@ import type { World } from '../world.ts';
 import { entriesOf } from './password.ts';
 
 /**
- * Users of a database beside the one that every cluster has, and databases that belong to them. What a database was told last of each
- * stands in the database itself: so it is true of its data, wherever that came from.
+ * Additional users and their databases. What was last applied is stored in the database itself, so it matches the data
+ * even after a restore.
  */
 
 /** Names that need no quotes anywhere. */
@@ -19,7 +19,7 @@ const accessName = (longest: number) =>
     .max(longest)
     .regex(/^[a-z][a-z0-9_]*$/, 'begins with a lower-case letter, and has only these, digits and _');
 
-/** `longestName`: how many characters the database takes. */
+/** `longestName`: the database's length limit. */
 export const usersNamed = (longestName = 63) =>
   z.array(
     z.object({
@@ -33,7 +33,7 @@ export const usersNamed = (longestName = 63) =>
     }),
   );
 
-/** `user`: the one that every cluster has. */
+/** `user`: the default user. */
 export const databasesOf = (user: string) =>
   z.array(
     z.object({
@@ -50,7 +50,7 @@ interface Asked {
   databases?: Database[] | undefined;
 }
 
-/** Refuses names that are there twice or belong to the database itself, and owners that there are not. */
+/** Rejects duplicate or reserved names, and unknown owners. */
 export const checkAccess =
   (user: string, reserved: RegExp) =>
   ({ users: some = [], databases: others = [] }: Asked, context: z.RefinementCtx): void => {
@@ -71,10 +71,10 @@ export const checkAccess =
     }
   };
 
-/** By the name of each user, which password its Secret has; `null`: it has none. */
+/** The password version in each user's Secret. `null` if it has no password. */
 export type UsersFact = Record<string, string | null>;
 
-/** What a database was told last: which password each user has, and the owner of each database. */
+/** What was last applied: each user's password version, and each database's owner. */
 export interface AccessFact {
   users: Record<string, string>;
   databases: Record<string, string>;
@@ -82,17 +82,17 @@ export interface AccessFact {
 
 export const noAccess: AccessFact = { users: {}, databases: {} };
 
-/** Names a password without telling anything of it. `secret`: what nobody else knows. */
+/** Identifies a password without revealing it. `secret` keys the digest. */
 export const passwordVersion = (password: string, secret: string): string =>
   createHmac('sha256', secret).update(password).digest('hex').slice(0, 12);
 
-/** So many Secrets are read in one reconcile. With more users, reconciles take turns. */
+/** Secrets read per reconcile. With more users, reconciles rotate through them. */
 const mostRead = 50;
 
-/** By cluster, whose turn it is. Any turn is right, so it may be lost. */
+/** Each cluster's position in that rotation. Any position is valid, so it may be lost. */
 const turns = new Map<string, number>();
 
-/** Of those whose turn it is. */
+/** Reads the current batch only. */
 export async function readUsers(
   { key, kube, signal }: ObserveContext,
   asked: User[],
@@ -116,15 +116,15 @@ export async function readUsers(
   );
 }
 
-/** What is to be told to a database, in this order. */
+/** The changes to apply, in this order. */
 export interface AccessChange {
   users: (User & { version: string })[];
   databases: Database[];
-  /** They may not come any more. What is theirs stays. */
+  /** These users can no longer log in. Their data is kept. */
   ended: string[];
 }
 
-/** `undefined`: it is as the spec has it, as far as that can be. */
+/** `undefined` if the database matches the spec as far as possible. */
 export function accessChange(
   { template, facts }: World,
   present: AccessFact,
@@ -152,7 +152,7 @@ export function accessChange(
   return said.length === 0 ? undefined : { ...change, why: said.join('; ') };
 }
 
-/** Secrets that the spec names for passwords, and that have none. */
+/** Referenced Secrets that have no password. */
 export function accessCauses({ template, facts }: World): Cause[] {
   const versions = facts.users?.ok ? facts.users.value : {};
   const cause = (name: string, secret: string, otherwise: string): Cause => ({

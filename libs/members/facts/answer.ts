@@ -1,7 +1,7 @@
 import { describeError } from '../../errors/catalogue.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 
-/** What was asked for, or why there was no answer. It never rejects. */
+/** Returns the value or the error. Never rejects. */
 export async function answer<Value>(ask: () => Promise<Value>): Promise<Answer<Value>> {
   try {
     return { ok: true, value: await ask() };

@@ -3,7 +3,7 @@ import type { ObserveContext } from '../../reconciler/contract.ts';
 import { withoutSecrets } from '../../reconciler/quoted-secrets.ts';
 import { answer } from './answer.ts';
 
-/** Why a pod does not start, or a volume does not grow, Kubernetes says in Events alone. */
+/** Only Events say why a pod does not start or a volume does not expand. */
 
 const timeOf = (event: KubeObject): string => String(event['lastTimestamp'] ?? event['eventTime'] ?? '');
 
@@ -18,7 +18,7 @@ export async function lastWarning(
   const last = listed.ok
     ? listed.value.items.toSorted((a, b) => timeOf(a).localeCompare(timeOf(b))).at(-1)
     : undefined;
-  // That of a probe quotes its output.
+  // A probe's Event quotes its output.
   return (
     last &&
     withoutSecrets(`${last['reason']}: ${last['message']}`, resource?.['spec'], [namespace, name])
@@ -27,7 +27,7 @@ export async function lastWarning(
   );
 }
 
-/** What takes less than this needs no explanation, in milliseconds. */
+/** A shorter wait needs no explanation. */
 const usualMs = 20_000;
 
 /** By the uid of each object that has been waiting for a while, its latest Warning. */

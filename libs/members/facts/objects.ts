@@ -15,7 +15,7 @@ import { backToAnnotation, notesAnnotation, parseNotes } from '../state.ts';
 import { issuerAnnotation, parseIssuer } from '../tls/issuer.ts';
 import type { ClaimFact, NodeFact, OwnedFact, ResourceFact, ServiceFact, ShapedFact } from './facts.ts';
 
-/** What Kubernetes' objects say, as facts. Pure. Pods have a file of their own. */
+/** Converts Kubernetes objects to facts. Pure. For pods, see pod.ts. */
 
 /** The API's times are whole seconds; a missing one counts as long ago. */
 export const timeOf = (time: string | undefined): number => Date.parse(time ?? '') || 0;
@@ -63,7 +63,7 @@ export function ownedFact(rules: Rules, object: KubeObject): OwnedFact {
     deletionTimestamp,
   } = object.metadata;
   const owner = ownerOf(rules, object);
-  // Labels are what people change by hand.
+  // Labels are more likely to be edited by hand.
   const group = annotations?.[labels.group] ?? found[labels.group];
   const wanted = owner ? ownLabels(rules, { namespace, name: owner.name }, name, group) : {};
   return {
@@ -118,7 +118,6 @@ function growthOf({ metadata, spec, status }: KubeObject): Pick<ClaimFact, 'grow
   return { growing: { capacity, words, sinceMs: Math.max(0, ...changes.map(({ time }) => timeOf(time))) } };
 }
 
-/** Of an object of which only a part matters. */
 export const shapedFact =
   <Shape>(shape: (object: KubeObject) => Shape) =>
   (rules: Rules, object: KubeObject): ShapedFact<Shape> => ({

@@ -16,15 +16,15 @@ import { askUnlessSilent } from './silence.ts';
 
 export { answer };
 
-/** How members are asked, and what is to be known of their answers. */
+/** How to query members and interpret their answers. */
 export interface Questions<Said> {
-  /** What the member in this pod says, as a fact. Rejects only where the signal was aborted before. */
+  /** The member's answer, as a fact. Rejects only if the signal was aborted. */
   ask(pod: Pick<PodFact, 'name' | 'tls'> & { ip: string }, context: ObserveContext): Promise<Said>;
   /** Whether it answered. */
   isAnswer(said: Said): boolean;
-  /** The password that clients need at present, where they need one. */
+  /** The current client password, if any. */
   password?: string | undefined;
-  /** Who has issued the certificates that clients find at these members, in PEM; `undefined` where they speak no TLS. */
+  /** The CA of the members' server certificates, in PEM. `undefined` without TLS. */
   authority?(pods: PodFact[]): Promise<string | undefined>;
 }
 
@@ -32,8 +32,8 @@ export interface Questions<Said> {
 const longestLabelValue = 63;
 
 /**
- * Gathers the facts: one consistent list per kind, then every running member's own answers, all in parallel; and only
- * where a member's pod or claim is missing by then, whether it is there without its labels.
+ * Lists each kind consistently, then queries all running members in parallel. A missing pod or PVC is then looked up
+ * by name, in case it lost its labels.
  */
 export async function observe<Said>(
   rules: Rules,
@@ -65,7 +65,7 @@ export async function observe<Said>(
   const left = [...factsIn(labelledPods), ...factsIn(labelledClaims)].map(({ name }) => name);
   const found = [...left, ...lists.flat(), ...expectedNames(rules, key.name, left)];
   const isKnown = found.length > 0 && (rules.listed === undefined || lists.length > 0);
-  // Of a deleted cluster whose data this one is to have, each claim counts, with its labels or without.
+  // When adopting a deleted cluster's data, every PVC counts, with or without labels.
   const leftClaim = factsIn(labelledClaims).find(
     ({ ownerUid }) => ownerUid !== null && ownerUid !== ofResource?.uid,
   );
@@ -105,7 +105,7 @@ const factsIn = <Fact>(facts: Answer<Fact[]>): Fact[] => (facts.ok ? facts.value
 
 type ToFact<Fact> = (rules: Rules, object: KubeObject) => Fact;
 
-/** All objects of the kind that carry the cluster's labels, but for those that belong to another cluster. */
+/** Objects with the cluster's labels, except those owned by another cluster. */
 function list<Fact>(
   rules: Rules,
   { key, kube, signal }: ObserveContext,
@@ -113,7 +113,7 @@ function list<Fact>(
   toFact: ToFact<Fact>,
 ): Promise<Answer<Fact[]>> {
   return answer(async () => {
-    // Such a name is the value of no label, and API servers refuse to look for it.
+    // Such a name is not a valid label value, and the API server rejects the selector.
     if (key.name.length > longestLabelValue) return [];
     const { items } = await kube.list(type, { namespace: key.namespace, labels: labelsOf(key), signal });
     return items
@@ -123,7 +123,7 @@ function list<Fact>(
   });
 }
 
-/** Those that the operator has made whose API this is. Ours have its labels, too, and our own beside them. */
+/** Pods created by the original operator of this API. Quorate's pods have its labels too, plus their own. */
 function formerPodsOf(
   { formerLabels }: Rules,
   { key, kube, signal }: ObserveContext,
@@ -140,7 +140,7 @@ function formerPodsOf(
   });
 }
 
-/** Of members that are numbered without gaps, all up to the next one: whichever is not listed may have lost its labels. */
+/** For gapless numbering: all names up to the next ordinal, since any unlisted one may have lost its labels. */
 function expectedNames({ isGapless, firstNumber }: Rules, cluster: string, left: string[]): string[] {
   if (!isGapless) return [];
   const numbers = left.flatMap((name) => memberNumber(cluster, name) ?? []);
@@ -151,8 +151,9 @@ function expectedNames({ isGapless, firstNumber }: Rules, cluster: string, left:
 }
 
 /**
- * The members that ought to have pods: whom members list, who has left anything, and who is noted for what it does or has. While the
- * cluster has not formed, nothing of it is found, or nobody tells who its members are, also those that got the last numbers.
+ * The members that should have pods: those in membership lists, with leftover objects, or in the persisted state. The
+ * most recently assigned ordinals are added if the cluster has not formed, nothing of it is found, or no member
+ * reports a list.
  */
 function memberNames(
   { firstNumber, mostMembers, membersInState }: Rules,
@@ -174,8 +175,8 @@ function memberNames(
 }
 
 /**
- * With those of these names that lost the labels by which they are listed, and are owned by the resource all the same, or by
- * an earlier one of its name: a member must not be taken for lost because somebody has changed a label.
+ * Adds objects that lost their labels but are owned by this resource or an earlier one of its name. A changed label
+ * must not make a member look lost.
  */
 function withUnlabelled<Fact extends OwnedFact>(
   rules: Rules,
@@ -194,7 +195,7 @@ function withUnlabelled<Fact extends OwnedFact>(
   });
 }
 
-/** What the members in these pods say, by their names. */
+/** The members' answers, by name. */
 async function askAll<Said>(
   { ask, isAnswer }: Questions<Said>,
   context: ObserveContext,

@@ -18,7 +18,7 @@ import { parseMemberTls, tlsAnnotation } from '../tls/certificates.ts';
 import type { Hindrance, MadeWith, PodFact } from './facts.ts';
 import { ownedFact, timeOf } from './objects.ts';
 
-/** What a pod says of itself, as a fact. Pure. */
+/** Converts a pod to a fact. Pure. */
 
 interface PodShape {
   spec?: {
@@ -73,8 +73,8 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
   return {
     ...ownedFact(rules, pod),
     resourceVersion,
-    // Nobody answers where the container has ended, and with its network gone not even a refusal comes back: asking
-    // would cost every pass its whole patience.
+    // A terminated container without a network does not even refuse connections, so a query would cost every reconcile
+    // the full timeout.
     ip: (!container?.state?.terminated && status?.podIP) || null,
     nodeName: spec?.nodeName || null,
     phase: status?.phase ?? 'Pending',
@@ -105,7 +105,10 @@ export function podFact(rules: Rules, pod: KubeObject): PodFact {
   };
 }
 
-/** A pod that has not been ready yet says so since before its container runs; one whose container ended, since then. */
+/**
+ * A pod that was never ready has been unready since before its container ran. After a container exit, it is unready
+ * since that exit.
+ */
 function unreadySince(
   status: PodStatus | undefined,
   container: ContainerStatus | undefined,
@@ -130,7 +133,7 @@ function startingSince(
   return since === undefined ? {} : { startingSinceMs: timeOf(since) };
 }
 
-/** It counts for one run of the container. */
+/** Valid for one run of the container. */
 function configOutcome(
   annotations: Record<string, string> | undefined,
   run = '',
@@ -141,7 +144,7 @@ function configOutcome(
   return text === undefined ? { hasOlderCrash: true } : { refusal: { text, why } };
 }
 
-/** The container that the member waits for, e.g. one that fetches its backup; else its own. */
+/** The init container that the member waits for, e.g. a backup download, or else its own container. */
 function beforeMember(
   status: PodStatus | undefined,
   container: ContainerStatus | undefined,
@@ -156,12 +159,12 @@ function madeWithOf(note: string | undefined, env: { name?: string }[]): MadeWit
   if (madeWith === undefined) return null;
   const { parts, ownVariables, variables } = madeWith;
   const present = variables ? askedAmong(env, variables) : env.slice(ownVariables);
-  // The API leaves out an empty value; here it is as it was asked for.
+  // The API omits empty values. Restore them as requested.
   const asked = present.map((each) => ('valueFrom' in each ? each : { value: '', ...each }));
   return { parts, env: asked, ownVariables };
 }
 
-/** What admission has added, at whatever place, was not asked for. Of two with one name ours comes first. */
+/** Ignores variables that admission injected, at any position. Of two with the same name, ours comes first. */
 function askedAmong(env: { name?: string }[], names: string[]): object[] {
   const left = [...names];
   return env
@@ -193,13 +196,13 @@ function podTrouble(status: PodStatus | undefined, container: ContainerStatus | 
 const isBeginning = (reason: string): boolean =>
   reason === 'ContainerCreating' || reason === 'PodInitializing';
 
-/** All programs tell of a full disk in the system's words. */
+/** Programs report a full disk with the operating system's message. */
 const tellsOfFullDisk = (text = ''): boolean => text.includes('No space left on device');
 
-/** A line of Java's stack trace, which follows what it has to say. */
+/** A Java stack frame, which follows the actual message. */
 const isFrame = (line: string): boolean => /^\s+(at |\.\.\. \d+ )/.test(line);
 
-/** Its last line that says something; or, whatever it said after that, the one that tells of a full disk. */
+/** The last meaningful line, or the line that reports a full disk if there is one. */
 function endOf({ exitCode, message = '' }: Terminated): string {
   const lines = message.trim().split('\n');
   const telling = lines.findLast((line) => tellsOfFullDisk(line)) ?? lines.findLast((line) => !isFrame(line));
@@ -231,7 +234,7 @@ function hindranceOf(
   const scheduled = conditionOf(status, 'PodScheduled');
   if (scheduled?.status === 'False') {
     const { message: words = '', lastTransitionTime } = scheduled;
-    // The phase of its claim does not tell: one that waits for its first consumer is pending because its pod is.
+    // The PVC's phase does not help: with WaitForFirstConsumer it is Pending because the pod is.
     const isForVolume = /claim|volume|storage/i.test(words);
     const unscheduled = because('Unschedulable', words || 'not scheduled', lastTransitionTime);
     return { ...unscheduled, ...(isForVolume && { lacksVolume: true }) };
@@ -242,7 +245,7 @@ function hindranceOf(
     const words = [status.reason ?? 'Failed', status.message].filter(Boolean).join(': ');
     return because('PodFailed', words, since);
   }
-  // Of a container that runs well, and is to be given other resources (Kubernetes 1.33 on).
+  // A pending in-place resize of a healthy container (Kubernetes 1.33+).
   const resize = conditionOf(status, 'PodResizePending');
   if (ready?.status === 'True') {
     if (resize?.status !== 'True') return null;
@@ -252,7 +255,7 @@ function hindranceOf(
   const { state, lastState } = container ?? {};
   const { waiting, running } = state ?? {};
   const last = state?.terminated ?? lastState?.terminated;
-  // The run that a change of the image has ended did not fail.
+  // An exit caused by an image change is not a failure.
   const ended = last?.containerID !== undefined && last.containerID === changedFrom ? undefined : last;
   if (waiting?.reason !== undefined && imageReasons.includes(waiting.reason))
     return because('ImagePull', `${waiting.reason}: ${waiting.message ?? ''}`, since);

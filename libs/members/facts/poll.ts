@@ -2,29 +2,27 @@ import type { Look } from '../../reconciler/contract.ts';
 import { addressOf } from '../names.ts';
 import type { Facts } from './facts.ts';
 
-/** How the members of a cluster at rest are asked. */
+/** How the members of an idle cluster are polled. */
 export interface Looking<Said> {
   /** If absent, members are asked by their IP alone. */
   port?: number;
-  /** What the member at `host:port` says, as it stands in facts. */
+  /** The answer of the member at `host:port`, in the format of the facts. */
   ask(address: string, signal: AbortSignal): Promise<Said>;
-  /** Whether an answer tells all that matters of its member. */
+  /** Whether an answer covers everything relevant about its member. */
   isWell(said: Said): boolean;
-  /** Clients find the primary by a label that Quorate moves, so it is asked more often. */
+  /** Clients find the primary by a label that Quorate moves, so it is polled more often. */
   watchesPrimary?: true;
 }
 
-/**
- * Whether all members of a cluster at rest answer as they did. All else that a pass observes is watched.
- */
+/** Polls whether the members' answers have changed. Everything else that a reconcile observes is watched. */
 export const lookAt = <Said>({ port, ask, isWell, watchesPrimary }: Looking<Said>): Look<Facts<Said>> => ({
   answers({ pods, claims, services, budgets, password, binding, certificates, loaders, members }) {
-    // What could not be read may have changed by then, and its event has had its pass.
+    // An unreadable object may have changed, and its event is already consumed.
     if (![claims, services, budgets, password, binding, certificates].every((read) => read?.ok !== false))
       return undefined;
-    // No event tells when a Secret comes.
+    // Creating a Secret triggers no event.
     if (certificates?.ok && Object.values(certificates.value.found).includes(null)) return undefined;
-    // Nor does one tell how far a pod is that brings a backup in.
+    // Neither does a loader pod's progress.
     if (loaders && (!loaders.ok || loaders.value.length > 0)) return undefined;
     if (!pods.ok || pods.value.length === 0) return undefined;
     const answers = pods.value.flatMap(({ name, ip, ready, deleting }) => {

@@ -5,13 +5,13 @@ import { type Facts, isEnding, type PodFact } from './facts.ts';
 
 /** Which members serve, and how many must. Pure. */
 
-/** Kubernetes finds the member ready, as what it is to be, and what it says itself does not speak against it. */
+/** The pod is ready in its intended version, and the member's own answer does not contradict that. */
 export function servesIn({ rules, facts }: { rules: Rules; facts: Facts }, pod: PodFact): boolean {
   const said = facts.members[pod.name];
   return pod.ready && !isEnding(pod) && said !== undefined && (rules.serves?.(said) ?? true);
 }
 
-/** How many of so many members must serve for the database to. */
+/** Minimum available members for the database to serve. */
 export const neededOf = ({ needed }: Rules, members: number): number => needed?.(members) ?? 1;
 
 /** More than half: what databases ask for whose members vote. */
@@ -26,8 +26,8 @@ export function marginOf(rules: Rules, facts: Facts): Margin | undefined {
 }
 
 /**
- * The margin of a database that elects nobody. Its primary serves alone, but it may be among those that are lost. Another one takes
- * over only while `heirsNeeded` of its followers are there; with `undefined`, none does.
+ * Fault tolerance without elections. The primary serves alone, but may itself be lost. Failover needs `heirsNeeded`
+ * replicas, and is impossible if that is `undefined`.
  */
 export function marginWithHeirs(
   counted: Margin,

@@ -1,6 +1,6 @@
 /**
- * A member on a dead node costs every reconcile a full timeout, and a failover takes several reconciles. So a member that has just
- * timed out is waited for only briefly. Its question runs on, and an answer gives it the full time again.
+ * A member on a dead node costs every reconcile a full timeout, and a failover takes several reconciles. So after a
+ * timeout, the member is awaited only briefly. The query continues, and an answer restores the full timeout.
  */
 
 /** A failure that took this long was a timeout, in milliseconds. */

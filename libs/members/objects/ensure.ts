@@ -24,13 +24,9 @@ import {
   serviceShape,
 } from './services.ts';
 
-/**
- * What stands in Kubernetes as long as the cluster does, whatever else is the matter: its services, and its
- * disruption budget from the time when it has formed; and the labels of all that it owns. What is missing or was changed
- * is put back.
- */
+/** Ensures what a cluster always has: its Services, its PDB once it has formed, and the labels of its objects. */
 
-/** Steps for the labels that somebody has taken off or changed, of whatever kind the object is. */
+/** Restores removed or changed labels on objects of any kind. */
 export function mendLabels({ rules, cluster, pods, claims, services, budgets }: World): Step[] {
   const changed = (type: SetLabels['type'], facts: OwnedFact[]) =>
     facts
@@ -48,7 +44,7 @@ export function mendLabels({ rules, cluster, pods, claims, services, budgets }: 
   ];
 }
 
-/** Steps for members that serve, and so have begun. */
+/** Marks available members as bootstrapped. */
 const noteBegun = ({ pods }: World): Step[] =>
   pods
     .filter(({ mayBegin, ready, deleting }) => mayBegin && ready && !deleting)
@@ -62,14 +58,11 @@ const noteBegun = ({ pods }: World): Step[] =>
       };
     });
 
-/**
- * Steps for the services that are missing or differ from what is wanted, and for the Secret that tells applications of them;
- * `formed`: whether clients may come.
- */
+/** Ensures the Services and the connection Secret. `formed`: whether clients may connect. */
 export function mendServices(world: World, formed: boolean): Step[] {
   const purposes: [KubeObject, string][] = [
     [
-      // Notes of an earlier time may not know of a number that a member has.
+      // Stale state may not know an existing member's ordinal.
       headlessService(world.rules, world.cluster, world.template, world.notes && highestNumber(world)),
       'it gives the members their names, and says which numbers were given',
     ],
@@ -93,14 +86,14 @@ export function mendServices(world: World, formed: boolean): Step[] {
   return [...steps, ...mendExternalServices(world, formed), ...mendBinding(world)];
 }
 
-/** Where a load balancer or a port cannot be had, all else goes on. */
+/** An unobtainable load balancer or port does not block other steps. */
 function mendExternalServices(world: World, formed: boolean): Step[] {
   const missing = externalServices(world, formed).filter((service) => {
     const present = named(world.services, service.metadata.name);
     const { type, annotations } = externalFact(service) ?? {};
     const { external } = present ?? {};
     const isSame = type === external?.type && isDeepStrictEqual(annotations, external?.annotations);
-    // Until members can be told another address, clients come by the one of before.
+    // Clients use the old address until the members can advertise the new one.
     const isOutdated = !isSame && !present?.deleting && isCertified(world);
     return needsMending(present, serviceShape(service)) || isOutdated;
   });
@@ -113,7 +106,7 @@ function mendExternalServices(world: World, formed: boolean): Step[] {
   return [...steps, ...endExternalServices(world)].map((step) => ({ ...step, independent: true }));
 }
 
-/** The same before a cluster has formed, with the labels of what it owns: it may be deleted before it ever does. */
+/** Ensures Services and labels before the cluster has formed, because it may be deleted before then. */
 export const mendUnformed = (world: World): Step[] => [...mendServices(world, false), ...mendLabels(world)];
 
 function mendBinding(world: World): Step[] {
@@ -121,13 +114,13 @@ function mendBinding(world: World): Step[] {
   const { binding, password } = facts;
   const state = binding?.ok && binding.value?.state;
   if (state !== 'missing' && state !== 'outdated') return [];
-  // Clients come as members want them to, and while all of these are away nobody can tell.
+  // The connection details depend on the members, so they are unknown while there is no pod.
   if (pods.length === 0 && notes?.formed && template.members > 0) return [];
   if (state === 'outdated' && template.portBefore?.areReady === false) return [];
   const isForClients = template.password?.members !== 'only';
   const passwordVersion = (isForClients && password?.ok && password.value?.version) || null;
   const authority = toldFiles(pods, template.tls?.clients?.own, template) ?? null;
-  // Whoever finds it at all is to find all that it needs.
+  // Never publish an incomplete Secret.
   if (template.password && isForClients && passwordVersion === null) return [];
   if (authority && !certificateIn(world, authority)) return [];
   const name = bindingSecretName(cluster.name);
@@ -137,7 +130,7 @@ function mendBinding(world: World): Step[] {
     address,
     passwordVersion,
     authority,
-    // Else a plan that fails for hours stays the same.
+    // Otherwise a plan that fails for hours would never change.
     ...(template.tls && { nowMs }),
   };
   const why = `secret ${name}: applications find in it how to connect`;
@@ -145,8 +138,8 @@ function mendBinding(world: World): Step[] {
 }
 
 /**
- * How many pods must stay ready: of all, or of each group. A drain takes one member of every group at once then. So that is for groups
- * that do not need each other's members, and not for racks or for shards that vote.
+ * Minimum ready pods, overall or per group. Per group, a drain can evict one member of each group at once, so use it
+ * only for independent groups, not for racks or voting shards.
  */
 export type Least = number | Record<string, number>;
 
@@ -164,7 +157,7 @@ function mendBudget(world: World, least: number, group?: string, exempt?: string
   const { name } = budget.metadata;
   const present = named(world.budgets, name);
   if (!needsMending(present, budgetShape(budget))) return [];
-  // An apply adds our limit and leaves the other kind, and the API server refuses a budget with both.
+  // An apply would keep the other limit, and the API server rejects a PDB with both.
   const others = present?.shape.maxUnavailable === undefined ? [] : [present];
   const why = `disruption budget ${name}: ${least} pods must stay ready when nodes are drained`;
   const args: ApplyObject = { type: 'budget', object: budget };
@@ -174,7 +167,7 @@ function mendBudget(world: World, least: number, group?: string, exempt?: string
   ];
 }
 
-/** Steps for claims that are smaller than the spec asks for by now. Nothing is lost by that, and no claim can shrink. */
+/** Expands PVCs that are smaller than the spec. This loses nothing. PVCs cannot shrink. */
 function growClaims(world: World): Step[] {
   return world.claims.flatMap(({ name, uid, size, phase, deleting }): Step[] => {
     const wanted = claimSizeOf(templateOf(world, { name }));
@@ -201,14 +194,14 @@ const needsMending = <Shape>(present: ShapedFact<Shape> | undefined, shape: Shap
   !present || (!present.deleting && !isDeepStrictEqual(present.shape, shape));
 
 /**
- * Adds what a formed cluster lacks of all this to what was decided. `least` is how many pods must stay ready with that
- * done, so that no drain of nodes takes too many away; `undefined` where nobody can tell.
+ * Adds the steps that ensure these objects to a formed cluster's decision. `least` is the PDB's minimum after that
+ * decision, or `undefined` if unknown.
  */
 export function withStanding(world: World, decided: Decided, least: Least | undefined): Decided {
   const { steps = [] } = decided;
   const services = mendServices(world, !world.notes?.loading);
   const certificates = certificateSteps(world);
-  // Where the storage cannot grow, nothing else may wait for it.
+  // Storage that cannot expand must not block other steps.
   const last = growClaims(world);
   const rest = [
     ...(least === undefined ? [] : mendBudgets(world, least)),
@@ -217,18 +210,15 @@ export function withStanding(world: World, decided: Decided, least: Least | unde
     ...mendPassword(world),
   ];
   if (certificates.length + services.length + rest.length + last.length === 0) return decided;
-  // Before a member is taken away, because that is what the budget guards; else last, so that it holds up no healing.
+  // Update the PDB before a disruptive step, which it guards. Otherwise do it last, so that it delays no repair.
   const isFirst = steps.some((step) => step.disruptive);
   const all = isFirst ? [...rest, ...steps] : [...steps, ...rest];
-  // No event tells of a Secret.
+  // Secrets trigger no event.
   const soon = certificates.length > 0 && { requeueAfterMs: 100 };
   return { ...decided, ...soon, steps: [...certificates, ...services, ...all, ...last] };
 }
 
-/**
- * These situations, with all this kept as it should be whatever they decide. One pod may be away at a time, so that no
- * drain of nodes takes more.
- */
+/** Wraps situations so that these objects are ensured whatever they decide. The PDB allows one pod to be down. */
 export const standing = <Where extends World>(situations: Situation<Where>[]): Situation<Where>[] =>
   situations.map(({ reason, decide }) => ({
     reason,

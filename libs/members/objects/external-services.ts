@@ -11,16 +11,17 @@ import { highestNumber, type World, wantedNames } from '../world.ts';
 import { addressAnnotation, externalService } from './services.ts';
 
 /**
- * Clients outside the Kubernetes cluster, where members send clients to each other: so each member has a service of its own, and tells its
- * address there. It learns that when it starts. A member whose address nobody knows yet serves those inside, and never restarts in vain.
+ * External access for databases that redirect clients between members. Each member has its own Service, and learns the
+ * address to advertise at start. A member without a known address serves internal clients, and is not restarted until
+ * there is one.
  */
 
-/** How a pod says that it was made with an address outside. */
+/** Marks a pod created with an external address. */
 export const externalPath = 'spec.externalAccess';
 
 const tellsAddress = ({ madeWith }: PodFact): boolean => madeWith?.parts[externalPath] !== undefined;
 
-/** Whether clients would trust members by the names that the spec asks for. */
+/** Whether the certificate covers the external names in the spec. */
 export function isCertified(world: World): boolean {
   const certificate = certificateIn(world, ownCertificate(world.cluster.name));
   return externalNames(world.template).every((name) => certificate?.names.includes(name));
@@ -29,7 +30,7 @@ export function isCertified(world: World): boolean {
 const serviceOf = ({ services, cluster }: World, number: number) =>
   services.find(({ name, deleting }) => name === externalServiceName(cluster.name, number) && !deleting);
 
-/** Where the spec wants clients outside to reach this member, if they can. */
+/** The member's external address according to the spec, once it is usable. */
 function newAddress(world: World, number: number): string | undefined {
   const { template, cluster } = world;
   if (!template.external || !isCertified(world)) return undefined;
@@ -39,12 +40,12 @@ function newAddress(world: World, number: number): string | undefined {
   return nodePort === undefined ? undefined : addressOf(host, nodePort);
 }
 
-/** The same; or as long as they cannot, where they did before, so that a member that restarts meanwhile is still found. */
+/** Falls back to the previous address, so that a member that restarts meanwhile stays reachable. */
 const externalAddress = (world: World, number: number): string | undefined =>
   world.template.external &&
   (newAddress(world, number) ?? serviceOf(world, number)?.external?.annotations[addressAnnotation]);
 
-/** Why clients outside do not reach this member as the spec asks for, if so. */
+/** Why the member is not externally reachable as specified, if so. */
 export function whyUnreached(world: World, number: number): string | undefined {
   const { cluster, template } = world;
   if (!template.external || !isForClients(world, number) || newAddress(world, number) !== undefined)
@@ -54,7 +55,7 @@ export function whyUnreached(world: World, number: number): string | undefined {
     : `the certificate in the secret ${ownCertificate(cluster.name).secret} is not good for ${template.external.host} yet`;
 }
 
-/** The template with this member's own address outside, as soon as that is known. */
+/** The template with the member's external address, once known. */
 export function withAddress(world: World, number: number): Template {
   const { template } = world;
   const address = externalAddress(world, number);
@@ -66,14 +67,14 @@ export function withAddress(world: World, number: number): Template {
   };
 }
 
-/** Whether this part of the spec cannot be compared, since the address of the member is not known. */
+/** This part of the spec cannot be compared while the member's address is unknown. */
 export const isAddressAwaited = ({ external, externalAddress: known }: Template, part: string): boolean =>
   part === externalPath && external !== undefined && known === undefined;
 
 const servedNumbers = (world: World): number[] =>
   expectedNumbers(world).filter((number) => isForClients(world, number));
 
-/** All members that are there, and those that come next: each begins with its address. */
+/** Existing members and the next ones, so that each starts with its address. */
 function expectedNumbers(world: World): number[] {
   const { cluster, notes, rules, template } = world;
   const here = wantedNames(world).flatMap((name) => memberNumber(cluster.name, name) ?? []);
@@ -84,7 +85,7 @@ function expectedNumbers(world: World): number[] {
   return [...here, ...Array.from({ length: missing }, (_, index) => next + index)];
 }
 
-/** The services by which clients outside come to all members, and to each: as they should be. */
+/** The desired external Services: one for the cluster, and one per member. */
 export const externalServices = (world: World, formed: boolean) =>
   world.template.external
     ? [undefined, ...servedNumbers(world)].map((number) =>
@@ -96,7 +97,7 @@ export const externalServices = (world: World, formed: boolean) =>
       )
     : [];
 
-/** Steps for those that nobody needs any more. As long as a member sends clients to its service, that stays. */
+/** Deletes unused external Services. One stays while a member still advertises it. */
 export function endExternalServices(world: World): Step[] {
   const { cluster, services, pods, template } = world;
   const all = externalServiceName(cluster.name);

@@ -3,12 +3,12 @@ import { digest } from '../../reconciler/digest.ts';
 import type { Template } from '../rules.ts';
 
 /**
- * What of the spec a pod or claim was made for, noted on it, so that one that could not begin can be told to be out
- * of date when the spec is corrected. It is a digest, because the API server adds defaults to what is compared.
+ * Identifies the spec that a pod or PVC was created for, to detect a correction of one that could not start. It is a
+ * digest, because the API server adds defaults to the object.
  */
 export const madeForAnnotation = 'quorate.io/made-for';
 
-/** Of a pod: all that decides where it can run. */
+/** Covers everything that affects scheduling. */
 export function podMadeFor({ pod }: Template): string {
   const { nodeSelector, affinity, antiAffinity, tolerations, resources } = pod;
   const { topologySpreadConstraints, priorityClassName } = pod;
@@ -16,37 +16,37 @@ export function podMadeFor({ pod }: Template): string {
   return digest({ ...place, topologySpreadConstraints, priorityClassName });
 }
 
-/** What of a claim's spec is looked at; all else is passed on. */
+/** The PVC fields that Quorate reads. The rest is passed through. */
 export interface ClaimSpec {
   storageClassName?: string;
   resources?: { requests?: { storage?: string } };
 }
 
-/** Of a claim: its spec but for its size, which can grow. `undefined` where members have no claims. */
+/** Covers the PVC spec except its size, which can grow. `undefined` without PVCs. */
 export function claimMadeFor({ claim }: Template): string | undefined {
   if (claim === undefined) return undefined;
   const { requests: { storage: _size, ...requests } = {}, ...limits } = claim.resources ?? {};
   return digest({ ...claim, resources: { ...limits, requests } });
 }
 
-/** How much each member is to have; `undefined` where the spec does not say. */
+/** `undefined` if the spec has no size. */
 export const claimSizeOf = ({ claim }: Template): string | undefined => claim?.resources?.requests?.storage;
 
-/** On a pod, as JSON: what of the spec it was made with, so that later changes can be told. */
+/** On a pod: the spec parts that it was created with, as JSON, to detect later changes. */
 export const madeWithAnnotation = 'quorate.io/made-with';
 
 const madeWith = z.object({
   /** The digest of each part of the spec, by its path. */
   parts: z.record(z.string(), z.string()),
-  /** How many of its variables are ours. They come first. */
+  /** The number of Quorate's own variables, which come first. */
   ownVariables: z.number().int().min(0),
-  /** The names of those that were asked for: others may have been added on the way, which are no change of the spec. */
+  /** The requested variable names. Others may have been injected, which is not a spec change. */
   variables: z.array(z.string()).optional(),
 });
 
 /**
- * The parts of the spec that become part of a pod, each with its digest; one that asks for nothing counts as absent.
- * Variables are not among them: they are secret, and compared as they are in the pod.
+ * Digests of the spec parts that shape a pod. An empty part counts as absent. Variables are secret, so they are
+ * compared directly with the pod instead.
  */
 export function partsAsked({ pod, settings = {} }: Template): Record<string, string> {
   const { env: _secret, ...fields } = pod;
@@ -65,7 +65,7 @@ export function formatMadeWith(template: Template, ownVariables: number): string
   >);
 }
 
-/** `undefined` where the note is gone, or somebody has changed it: then it says nothing. */
+/** `undefined` if the annotation is missing or invalid. */
 export function parseMadeWith(text: string | undefined): z.infer<typeof madeWith> | undefined {
   try {
     return madeWith.safeParse(JSON.parse(text ?? '')).data;

@@ -4,10 +4,10 @@ import { withGroup } from '../spec/groups.ts';
 import type { World } from '../world.ts';
 import { withAddress } from './external-services.ts';
 
-/** The template of one member: with what its group has of its own, and with its address outside as soon as that is known. Pure. */
+/** One member's template, with its group's overrides and its external address once known. Pure. */
 export const templateFor = (world: World, number: number): Template =>
   withAddress({ ...world, template: withGroup(world, number) }, number);
 
-/** The same, by its pod or its claim. */
+/** As `templateFor`, by pod or PVC. */
 export const templateOf = (world: World, { name }: { name: string }): Template =>
   templateFor(world, memberNumber(world.cluster.name, name) ?? 0);

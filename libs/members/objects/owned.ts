@@ -2,7 +2,7 @@ import { controllerOf, type KubeObject, labels, type OwnerReference } from '../.
 import { type Cluster, type ClusterName, memberNumber } from '../names.ts';
 import type { Rules } from '../rules.ts';
 
-/** By what the objects of a cluster are found: the labels that they all have, and whom they belong to. */
+/** The labels and owner references that identify a cluster's objects. */
 
 /** Names a group of members, as a label or an annotation. */
 export const groupMark = (group: string | undefined): Record<string, string> =>
@@ -15,7 +15,7 @@ export const selector = (rules: Rules, cluster: ClusterName, group?: string): Re
   ...groupMark(group),
 });
 
-/** The labels of the cluster's object of this name; one that is named after a member says which, and its group. */
+/** An object named after a member also gets the member and group labels. */
 export function ownLabels(
   rules: Rules,
   cluster: ClusterName,
@@ -50,7 +50,7 @@ export const metadata = (rules: Rules, cluster: Cluster, name: string, group?: s
   ownerReferences: [ownerReference(rules, cluster)],
 });
 
-/** It belongs to an earlier resource of this name, which is gone: Kubernetes is about to delete it. */
+/** It belongs to a deleted resource with the same name, so Kubernetes is about to delete it. */
 export function isOfEarlier(object: KubeObject, { kind, name, uid }: Partial<OwnerReference>): boolean {
   const owner = controllerOf(object) ?? object.metadata.ownerReferences?.[0];
   return owner?.kind === kind && owner?.name === name && owner?.uid !== uid;

@@ -10,7 +10,7 @@ import { tlsAnnotation } from '../tls/certificates.ts';
 import { formatMadeWith, madeForAnnotation, madeWithAnnotation, podMadeFor } from './made-with.ts';
 import { groupMark, metadata } from './owned.ts';
 
-/** On a pod: the version it was made for, or was last changed to. */
+/** On a pod: the version that it was created with or last changed to. */
 export const versionAnnotation = 'quorate.io/version';
 
 export const versionAnnotations = (
@@ -21,49 +21,46 @@ export const versionAnnotations = (
   ...(alias !== undefined && { [alias]: version }),
 });
 
-/**
- * On a pod: the image it was made with, or was last changed to, as it was asked for. Admission may put another in its
- * place, e.g. that of a mirror, and does so again with every change.
- */
+/** On a pod: the requested image. Admission may rewrite the actual one on every change, e.g. to a mirror. */
 export const imageAnnotation = 'quorate.io/image';
 
-/** On a pod whose version was changed: the id of the container that ran then. */
+/** On a pod: the container ID at the time of its version change. */
 export const changedFromAnnotation = 'quorate.io/changed-from';
 
-/** On a pod: Kubernetes has refused to give it other resources while it runs. */
+/** On a pod: Kubernetes refused an in-place resize. */
 export const fixedSizeAnnotation = 'quorate.io/fixed-size';
 
-/**
- * On a pod: the settings of its database. Kubernetes gives them to each start of its container, also where they were changed
- * since the one before.
- */
+/** On a pod: the database configuration. Each container start reads the current value. */
 export const configAnnotation = 'quorate.io/config';
 
-/** On a pod: the container that had ended when it got its settings. Or the one that refused them, their digest, and why. */
+/**
+ * On a pod: the container that had exited when the config was set. Or the container that rejected it, with the digest
+ * and the reason.
+ */
 export const configOutcomeAnnotation = 'quorate.io/config-outcome';
 
-/** On a pod: how its member begins, see `MemberProcess`. Empty once it has. */
+/** On a pod: how the member bootstraps, see `MemberProcess`. Empty afterwards. */
 export const firstStartAnnotation = 'quorate.io/first-start';
 
 /** Without it cluster-autoscaler never removes the node of a pod that a custom resource owns. It still honours the PDB. */
 const safeToEvictAnnotation = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 
-/** Kubernetes reads the annotation anew for each start of the container. */
+/** Kubernetes rereads the annotation at each container start. */
 const variableFrom = (name: string, annotation: string) => ({
   name,
   valueFrom: { fieldRef: { fieldPath: `metadata.annotations['${annotation}']` } },
 });
 
-/** On a pod: what a program in it is to do that Quorate cannot do from outside. It finds that in a file. */
+/** On a pod: a command that Quorate cannot run remotely. A program in the pod reads it from a file. */
 export const commandAnnotation = 'quorate.io/command';
 export const commandFolder = '/quorate';
 export const commandName = 'command';
 
-/** On a pod whose member is to know its zone: that of its node, and empty until that is seen. It is in a file, too, see zone.ts. */
+/** On a zone-aware pod: its node's zone, empty until observed. It is also mounted as a file, see nodes/zone.ts. */
 export const zoneAnnotation = 'quorate.io/zone';
 export const zoneName = 'zone';
 
-/** The annotations that a pod finds as files, by their names. */
+/** Mounts annotations as files. */
 function toldVolume({ takesCommands, learnsZone }: MemberProcess) {
   const told = {
     ...(takesCommands && { [commandName]: commandAnnotation }),
@@ -82,15 +79,15 @@ export interface PodOptions<Spec, Start> {
   template: Template;
   number: number;
   start: Start;
-  /** The claim that keeps its data; without one it is lost with the pod. */
+  /** Without a PVC, the data is lost with the pod. */
   claimName: string | undefined;
-  /** The backup that it begins with, where its data folder has nothing else, and its share of it. */
+  /** The backup to restore into an empty data directory, and this member's share of it. */
   beginning?: { origin: Origin; share: Share } | undefined;
 }
 
 /**
- * The pod of a member, as it should be when it is made: of its own host name below the headless service, with one container
- * that is called as the engine. Pure: the same input gives the same object.
+ * A member's desired pod, with its own host name under the headless Service and one container named after the engine.
+ * Pure.
  */
 export function memberPod<Spec, Start>(
   rules: Rules<Spec, unknown, Start>,
@@ -151,7 +148,7 @@ export function memberPod<Spec, Start>(
       automountServiceAccountToken: false,
       enableServiceLinks: false,
       ...(Object.values(probes).some(isCommand) && { shareProcessNamespace: true }),
-      // Without that policy it would not find the others by their names.
+      // Without this DNS policy, it could not resolve the other members.
       ...(hasHostNetwork && { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' }),
       ...(endsWithinSeconds !== undefined && { terminationGracePeriodSeconds: endsWithinSeconds }),
       ...passedOn(template),
@@ -201,12 +198,12 @@ export function memberPod<Spec, Start>(
 }
 
 /**
- * A probe that runs a command. Where it is cut off, what that has started is left to the first process, and no database
- * sees to the ends of others; that of a pod whose containers share their processes does, and is Kubernetes' own.
+ * A timed-out exec probe leaves orphans to PID 1, and databases do not reap them. With a shared process namespace, PID
+ * 1 is the pause container, which does.
  */
 const isCommand = (probe: object | undefined): boolean => probe !== undefined && 'exec' in probe;
 
-/** What is called in a pod as it is in `spec.pod`. */
+/** Fields that have the same name in `spec.pod` and in a pod. */
 function passedOn({ pod }: Template): object {
   const { nodeSelector, tolerations, securityContext } = pod;
   const { topologySpreadConstraints, priorityClassName, imagePullSecrets } = pod;

@@ -6,16 +6,16 @@ import { formatNotes, type Notes, notesAnnotation, parseNotes } from '../state.t
 import { claimMadeFor, madeForAnnotation } from './made-with.ts';
 import { groupMark, metadata, ownerReference } from './owned.ts';
 
-/** On a claim: how long it stays when its cluster is deleted, as the spec says it. */
+/** On a PVC: its retention after the cluster is deleted, from the spec. */
 const keepAnnotation = 'quorate.io/keep-after-delete';
 
-/** On a claim: when another cluster of the same name found its data there. */
+/** On a PVC: when a recreated cluster of the same name adopted it. */
 export const foundAnnotation = 'quorate.io/found';
 
-/** On a claim: its own uid, as last seen. A copy has another one. */
+/** On a PVC: its last observed uid. A copy has a different one. */
 export const seenAnnotation = 'quorate.io/seen-uid';
 
-/** Claims of earlier releases lack that annotation. Velero labels what it restores. */
+/** PVCs from earlier releases lack that annotation. Velero labels what it restores. */
 export function isRestored({ metadata: { uid, annotations = {}, labels: found = {} } }: KubeObject): boolean {
   const seen = annotations[seenAnnotation];
   return seen === undefined ? 'velero.io/restore-name' in found : seen !== uid;
@@ -23,7 +23,7 @@ export function isRestored({ metadata: { uid, annotations = {}, labels: found = 
 
 export const defaultKeep = '1d';
 
-/** The claim that keeps a member's data, or `undefined` where the members of this cluster have none. Pure. */
+/** A member's PVC, or `undefined` if the cluster uses none. Pure. */
 export function memberClaim(
   rules: Rules,
   cluster: Cluster,
@@ -51,7 +51,7 @@ export function memberClaim(
   };
 }
 
-/** What a claim says for the time when its cluster is gone; `null` takes off what it does not say. */
+/** The annotations that a PVC needs after its cluster is deleted. `null` removes one. */
 export const outlivingAnnotations = (
   rules: Rules,
   cluster: Cluster,

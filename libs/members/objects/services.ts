@@ -101,10 +101,10 @@ const hostAnnotation = 'external-dns.alpha.kubernetes.io/hostname';
 /** Where clients outside come to the member of this service. */
 export const addressAnnotation = 'quorate.io/address';
 
-/** Names the annotations that a service has from us, so that those can be taken off that it is to have no more. */
+/** Lists the annotations that Quorate set on a Service, so that obsolete ones can be removed. */
 const namesAnnotation = 'quorate.io/annotations';
 
-/** The way from outside the Kubernetes cluster to the member of this number, or to all. */
+/** The external Service for the member with this ordinal, or for all members. */
 export function externalService(
   rules: Rules,
   cluster: Cluster,
@@ -139,13 +139,13 @@ export function externalService(
   };
 }
 
-/** The annotations that a service has from us. */
+/** The annotations that Quorate set on a Service. */
 export function annotationsOn({ metadata: { annotations = {} } }: KubeObject): Record<string, string> {
   const names = annotations[namesAnnotation]?.split(',') ?? [];
   return Object.fromEntries(Object.entries(annotations).filter(([name]) => names.includes(name)));
 }
 
-/** How those outside come to a service; `undefined` where they do not. */
+/** `undefined` for an internal Service. */
 export function externalFact(service: KubeObject): ExternalFact | undefined {
   const { type = '', ports } = (service['spec'] ?? {}) as { type?: string; ports?: { nodePort?: number }[] };
   if (!['LoadBalancer', 'NodePort'].includes(type)) return undefined;
@@ -153,7 +153,7 @@ export function externalFact(service: KubeObject): ExternalFact | undefined {
   return { type, annotations: annotationsOn(service), ...(nodePort && { nodePort }) };
 }
 
-/** What of a service matters to us, as text: a service whose shape differs from the wanted one is applied again. */
+/** The relevant fields of a Service, as text. The Service is reapplied if they differ from the desired ones. */
 export function serviceShape(service: KubeObject): string {
   const spec = (service['spec'] ?? {}) as {
     clusterIP?: string;

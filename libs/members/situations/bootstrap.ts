@@ -14,7 +14,7 @@ import { byName, type Decided, highestNumber, type Situation, type World } from 
 import { firstTier } from './deletion.ts';
 import { afterRestore, withRestoredUids } from './restored-namespace.ts';
 
-/** What comes before anything is done for a cluster, whatever its database. */
+/** The checks that precede any action on a cluster, for every database. */
 
 export const paused: Situation = {
   reason: 'Paused',
@@ -27,7 +27,7 @@ export const paused: Situation = {
 export const badName: Situation = {
   reason: 'InvalidName',
   decide({ cluster, template }) {
-    // The services for clients outside end in the number of a member.
+    // External Service names end in a member's ordinal.
     const outside = template.external ? ['external-999'] : [];
     const problem = nameProblem(cluster.name, [...(template.roles ?? []), ...outside]);
     if (problem === undefined) return undefined;
@@ -52,7 +52,7 @@ export function sizeRefused({ template, facts, notes }: World): Decided | undefi
   return { message: evidence, blocked: { rule: 'a volume has room for a database', evidence, action } };
 }
 
-/** Its cluster runs already, by the hands of the operator whose API this is: another would begin beside it, and empty. */
+/** The original operator of this API already runs the cluster. Bootstrapping would create a second, empty one. */
 export const runByAnother: Situation = {
   reason: 'RunByAnother',
   decide({ facts: { formerPods }, notes }) {
@@ -74,7 +74,7 @@ export const runByAnother: Situation = {
   },
 };
 
-/** Objects of an earlier resource of the same name. The API has a newer uid, so that resource is gone for sure. */
+/** Objects of an earlier resource with the same name. The uid differs, so that resource is certainly gone. */
 export const predecessorLeft: Situation = {
   reason: 'PredecessorLeft',
   decide({ facts, resource, rules }) {
@@ -96,7 +96,7 @@ export const predecessorLeft: Situation = {
       };
     }
     const isLeft = ({ ownerUid }: OwnedFact) => ownerUid !== null && ownerUid !== resource.uid;
-    // Claims that outlive their cluster are for `dataFound`.
+    // `dataFound` handles retained PVCs.
     const left = firstTier(facts, (object) => isLeft(object) && object.afterDelete === undefined);
     if (!left) return undefined;
     return {
@@ -107,7 +107,7 @@ export const predecessorLeft: Situation = {
   },
 };
 
-/** Somebody has changed the note that says with which backup it begins: without it, it would begin empty. */
+/** The annotation that names the backup to restore was altered. Without it, the cluster would start empty. */
 export const originDamaged: Situation = {
   reason: 'OriginDamaged',
   decide: ({ resource: { origin }, notes }) =>
@@ -123,13 +123,13 @@ export const originDamaged: Situation = {
       : undefined,
 };
 
-/** What is kept for a while says so, and goes by itself. */
+/** An object with a retention time is deleted when that expires. */
 const isOrphan = ({ ownerUid, keepUntilMs }: OwnedFact & Partial<ClaimFact>): boolean =>
   ownerUid === null && keepUntilMs === undefined;
 
 /**
- * The claims of a deleted cluster of this name, which nothing uses any more: they become this one's, with the notes that they have. So
- * members return with their data, as after a loss of all pods.
+ * Adopts the unused PVCs of a deleted cluster with this name, and the state stored on them. Members return with their
+ * data, as after losing all pods.
  */
 export const dataFound: Situation = {
   reason: 'DataFound',
@@ -142,7 +142,7 @@ export const dataFound: Situation = {
     const about = left.map(({ name }) => name);
     const names = about.join(', ');
     const waits = { about, requeueAfterMs: 1000 };
-    // Whoever applied it in time has the data, however late the first pass comes: it may have been paused, or Quorate away.
+    // The creation time counts, not the first reconcile, which a pause or an outage can delay.
     if (fateOf(cluster.name, left, resource.createdAtMs).isOver) {
       const steps = deletions({ type: 'claim', objects: left }, 'left by a deleted resource of this name');
       return { message: `${names}: left by a deleted resource of this name, and deleted`, steps, ...waits };
@@ -171,10 +171,7 @@ export const dataFound: Situation = {
   },
 };
 
-/**
- * All that it begins with is recorded, and both its services are there, before the first member is made. `notesOf`: what else there is
- * to note.
- */
+/** Records the initial state and creates both Services before the first member. `notesOf` adds the engine's state. */
 export const notBegunWith = <Where extends World>(
   seedsOf: (world: Where) => number,
   notesOf: (world: Where) => Partial<Notes> = () => ({}),
@@ -204,7 +201,7 @@ export const notBegunWith = <Where extends World>(
 
 export const notBegun: Situation = notBegunWith(({ template }) => template.members);
 
-/** Nothing is left that had any data. */
+/** No member with data remains. */
 export const allLost: Situation = {
   reason: 'AllLost',
   decide({ notes, pods, claims }) {

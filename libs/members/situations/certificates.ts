@@ -5,12 +5,12 @@ import { certificateIn, certificateSteps, outdatedUntilMs, unissuedCause } from 
 import type { Decided, Situation, World } from '../world.ts';
 import { renewing } from './ordered-set.ts';
 
-/** So long an issuer may take before anybody is told, in milliseconds. */
+/** How long an issuer may take before the delay is reported. */
 const issuingMs = 5000;
 
 const foundIn = ({ facts }: World) => (facts.certificates?.ok ? facts.certificates.value.found : {});
 
-/** Nobody begins without the certificates that the cluster is asked to speak TLS with. */
+/** No member starts before the requested TLS certificates exist. */
 function awaited(world: World): Decided | undefined {
   const missing = Object.keys(foundIn(world)).filter((secret) => !certificateIn(world, { secret }));
   if (missing.length === 0) return undefined;
@@ -35,7 +35,7 @@ function awaited(world: World): Decided | undefined {
   };
 }
 
-/** Before its first member; and where it speaks TLS already, before it returns after the loss of all pods. */
+/** Applies before the first member, and before a TLS cluster restarts after losing all pods. */
 export const certificateMissing: Situation = {
   reason: 'CertificateMissing',
   decide(world) {
@@ -46,20 +46,20 @@ export const certificateMissing: Situation = {
 };
 
 /**
- * The same for members that restart for every change of their TLS. Where none is left, all begin with what is asked for, also when that
- * was only after they had begun.
+ * For members that restart on every TLS change. With no pod left, all start with the requested TLS, even if it was
+ * requested after bootstrap.
  */
 export const certificateFirst: Situation = {
   reason: certificateMissing.reason,
   decide: (world) => (hasBegun(world.notes) && world.pods.length > 0 ? undefined : awaited(world)),
 };
 
-/** Whose certificate ends so soon waits no longer until all members are ready, in milliseconds. */
+/** This close to expiry, renewal no longer waits for all members to be ready. */
 const urgentMs = 21 * 24 * 3_600_000;
 
 /**
- * Members that read a new certificate when they start, and could not restart for weeks because another one is not ready. `restarting` says
- * who of these can be spared. One whose certificate has ended, and that does not answer, is reached by nobody: its restart takes nothing away.
+ * Restarts members that load certificates only at start, and whose restart an unready member has delayed for weeks.
+ * `restarting` picks those that can be spared. An unreachable member with an expired certificate can always restart.
  */
 export const certificateOverdue = <Where extends World>(restarting: Situation<Where>): Situation<Where> => ({
   reason: 'CertificateOverdue',

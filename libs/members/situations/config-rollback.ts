@@ -6,15 +6,15 @@ import { recordNotes } from '../steps/plan.ts';
 import type { Decided, World } from '../world.ts';
 
 /**
- * The notes keep the last `spec.config` with which the cluster was healthy. When the database refuses a newer one, or crashes with it,
- * that is noted too. From then on the cluster is planned with the one that worked, so no other member starts with the bad one. Pure.
+ * The last healthy `spec.config` is persisted. If the database rejects a newer one or crashes with it, that is
+ * recorded too. Planning then uses the working config, so no other member starts with the bad one. Pure.
  */
 
 const path = 'spec.config';
 
 const configOf = ({ spec }: World): string => sortedJson(spec.config ?? {});
 
-/** Another version of the database may take what this one has refused. */
+/** Another database version may accept what this one rejected. */
 const attemptOf = (world: World): string => digest([configOf(world), world.template.version]);
 
 const hasConfig = (world: World, pod: PodFact): boolean =>
@@ -23,7 +23,7 @@ const hasConfig = (world: World, pod: PodFact): boolean =>
 export interface Trial<Where> {
   /** What to plan with. */
   world: Where;
-  /** What must be noted before anything else is done. */
+  /** State to record before any other action. */
   decided?: Decided;
   /** Why `spec.config` is not in force. */
   blocked?: Blocked;
@@ -35,7 +35,7 @@ export function tryConfig<Where extends World>(
   worldFor: (spec: Where['spec']) => Where,
 ): Trial<Where> {
   const { notes, rules, spec, template, pods } = world;
-  // No configuration at all needs no note until there is one.
+  // An empty configuration needs no record.
   const working = notes?.workingConfig ?? '{}';
   if (!world.resource.tracksSettings) return { world };
   if (!notes?.formed || template.paused || working === configOf(world)) return { world };
@@ -73,7 +73,7 @@ function refusalIn({ pods, template }: World): string | undefined {
   return pods.find(({ refusal }) => refusal?.text === wanted)?.refusal?.why;
 }
 
-/** A member crashes again and again since it has the new settings, and none has started well with them. */
+/** A member is crash-looping with the new config, and none has started successfully with it. */
 function crashIn(world: World, before: World): string | undefined {
   const { pods, rules, template } = world;
   const changed = pods.filter((pod) => !pod.deleting && hasConfig(world, pod) && !hasConfig(before, pod));
@@ -94,7 +94,7 @@ const blockedBy = (evidence: string): Blocked => ({
 
 const refused = 'SettingsRefused';
 
-/** Healing goes on meanwhile. When nothing is left to do, the cluster is blocked. */
+/** Repairs continue meanwhile. Once none is left, the cluster is blocked. */
 export const withTrial = (
   { blocked }: Trial<World>,
   [reason, decided]: [string, Decided],

@@ -3,29 +3,29 @@ import type { PodFact } from '../facts/facts.ts';
 import type { TakeConfig } from '../steps/config.ts';
 import type { Situation, World } from '../world.ts';
 
-/** The database's own settings, changed while members run. */
+/** Online changes of the database's configuration. */
 
-/** Whether the pod gets the settings of now without being made again. */
+/** Whether the pod can apply the current config without being recreated. */
 export function takesConfig({ rules, template }: World, pod: PodFact): boolean {
   const { config } = template;
   return config !== undefined && (hasEnded(pod) || rules.takes?.(config.text, pod.config ?? '') === true);
 }
 
-/** Without the lines that tell a member of its cluster: who votes, or which version its password has. */
+/** Without the lines for the voters and the password version. */
 const settingsIn = (text: string): string =>
   text
     .split('\n')
     .filter((line) => !line.startsWith('#'))
     .join('\n');
 
-/** Its container is about to be started again, and reads them then. */
+/** Its container is about to restart, and reads the config then. */
 export const hasEnded = ({ hindrance }: PodFact): boolean =>
   hindrance?.reason === 'ContainerFailing' && hindrance.runsSinceMs === null;
 
-/** It did not answer. Kubernetes may find it ready for some seconds more. */
+/** It did not respond. Kubernetes may report it as ready for a few more seconds. */
 const isSilent = ({ facts }: World, { name }: PodFact): boolean => facts.members[name]?.ok === false;
 
-/** All members at once: none of them restarts. One that is not ready may not answer, and takes them later. */
+/** All members at once, since none restarts. An unready member may not respond, and gets the config later. */
 export const configTaken: Situation = {
   reason: 'SettingsChanged',
   decide(world) {
@@ -52,7 +52,7 @@ export const configTaken: Situation = {
   },
 };
 
-/** A member that crashes gets changed settings at once, whatever else waits: they may be the cure. */
+/** A crashing member gets a changed config immediately, because that may fix it. */
 export const configCorrected: Situation = {
   reason: configTaken.reason,
   decide(world) {

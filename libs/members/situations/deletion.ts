@@ -6,12 +6,11 @@ import { endAside, keepClaim, orphanClaim } from '../storage/keep-until.ts';
 import { fateOf } from '../storage/pvc-retention.ts';
 import { byName, type Decided } from '../world.ts';
 
-/** Deleting whole clusters: pods first, so that no member loses its disk while it runs, then claims, then the rest. */
+/** Cluster deletion: pods first, so that no running member loses its disk, then PVCs, then the rest. */
 
 /**
- * The cluster's resource is gone or going: everything it owned follows, claims only when their time is over. Kubernetes' garbage
- * collector does the same with all else, without order; whoever comes second finds nothing left. Objects that were orphaned on
- * purpose have no owner and stay.
+ * Deletes everything that a deleted resource owned, and PVCs only after their retention. Kubernetes' garbage collector
+ * may delete the other objects concurrently, in no order. Deliberately orphaned objects stay.
  */
 export function goneDecision(facts: Facts, nowMs: number): Decided {
   if (facts.resource?.orphaning) {
@@ -55,7 +54,7 @@ export function goneDecision(facts: Facts, nowMs: number): Decided {
 
 const nothing: Answer<never[]> = { ok: true, value: [] };
 
-/** The objects that must go before all others, of those that `which` picks. */
+/** The next objects to delete, among those that `which` selects. */
 export function firstTier(
   facts: Facts,
   which: (object: OwnedFact & Partial<ClaimFact>) => boolean,

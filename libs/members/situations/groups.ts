@@ -3,8 +3,8 @@ import { groupOf } from '../spec/groups.ts';
 import { type Situation, wantedNames } from '../world.ts';
 
 /**
- * The spec has no group for members that are there. Their data is that of their group, so they can join no other. `path`: where the
- * spec has its groups.
+ * The spec lacks the group of existing members. Their data belongs to that group, so they cannot join another. `path`
+ * locates the groups in the spec.
  */
 export const groupsChanged = (path: string): Situation => ({
   reason: 'GroupsChanged',

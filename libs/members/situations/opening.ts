@@ -18,8 +18,8 @@ const shared = {
 type ByName<Where> = Partial<Record<keyof typeof shared, Situation<Where>>>;
 
 /**
- * How the runbook of a cluster with persisted state begins: whether it may be reconciled at all, and whether that state can be
- * trusted. An engine may put a situation of its own `instead` of one of these, or `after` it.
+ * The start of a runbook with persisted state: checks whether the cluster may be reconciled, and whether the state can
+ * be trusted. An engine can put its own situation `instead` of one of these, or `after` it.
  */
 export const opening = <Where extends World>(
   own: { instead?: ByName<Where>; after?: ByName<Where> } = {},

@@ -14,7 +14,7 @@ export const noting: Situation = {
     const { resource, notes, template, cluster, claims, pods } = world;
     if (notes ? notes.formed : !resource.origin && !template.backup) return undefined;
     const { members: seeds, version } = template;
-    // Notes that were lost never let a member begin with the backup again.
+    // Lost state must never cause a member to restore the backup again.
     const hasFormed = !notes && (notesOn(cluster.name, claims)?.formed ?? claims.length + pods.length > 0);
     const formed =
       !resource.origin || hasFormed || wantedNumbers(world).every((number) => podOf(world, number)?.ready);

@@ -15,11 +15,8 @@ import {
 import { lossBy, renew, renewalOf } from './rolling-update.ts';
 
 /**
- * Members that are operated as those of a StatefulSet are. They start in order, stop in reverse, and are brought to a
- * changed spec one after another, from the last to the first. A claim stays when its pod goes, so that a member that comes
- * back has its data.
- *
- * A runbook lists them in the order of this file. What an engine knows better it puts before them.
+ * Members managed like a StatefulSet: they start in order, stop in reverse, and are updated one at a time from last to
+ * first. A PVC outlives its pod. A runbook lists these situations in file order, after its own more specific ones.
  */
 
 const numberIn = ({ cluster }: World, { name }: PodFact): number => memberNumber(cluster.name, name) ?? 0;
@@ -36,7 +33,7 @@ export const starting: Situation = {
     const numbers = wantedNumbers(world);
     const isNext = (number: number) =>
       numbers.filter((other) => other < number).every((other) => podOf(world, other)?.ready);
-    // The order is for those that begin. One that has its data returns at once: others may wait for it to serve again.
+    // Ordering applies only to new members. One with data restarts immediately, because others may depend on it.
     const returns = (number: number) => isKept(claimOf(world, number));
     const missing = numbers
       .filter((number) => !podOf(world, number))
@@ -55,7 +52,7 @@ export const starting: Situation = {
 const presentOf = (world: World): PodFact[] =>
   world.pods.filter(({ name }) => wantedNames(world).includes(name));
 
-/** Those of them that do not serve, by name. */
+/** The names of those that are unavailable. */
 const silentOf = (world: World): string[] =>
   presentOf(world)
     .filter((pod) => !servesIn(world, pod))
@@ -68,7 +65,7 @@ export const stopping: Situation = {
     const wanted = wantedNames(world);
     const last = pods.filter(({ name }) => !wanted.includes(name)).sort(lastFirst(world))[0];
     if (!last || (servesIn(world, last) && silentOf(world).length > 0)) return undefined;
-    // One at a time: a surplus member may still be ending for another reason, such as a changed image.
+    // One at a time. A surplus member may still be terminating for another reason, such as an image change.
     const ending = pods.find((pod) => pod.deleting || (pod !== last && isChanging(pod)));
     if (ending && (ending === last || servesIn(world, last)))
       return { message: `${ending.name} is ending`, about: [ending.name] };
@@ -77,10 +74,13 @@ export const stopping: Situation = {
   },
 };
 
-/** Its container is about to end for the last change. Where that is taken back before, it never ends, and is waited for forever. */
+/**
+ * Its container is about to stop for the last change. Reverting that change first would mean waiting forever for the
+ * restart.
+ */
 const isChanging = (pod: PodFact): boolean => isBeforeChange(pod) && pod.trouble === null;
 
-/** Brings the last of these pods that is not as the spec asks for to the spec of now; whoever leads, after all others. */
+/** Updates the last outdated pod. The leader goes after all others. */
 function renewed(world: World, pods: PodFact[]): Decided | undefined {
   const ordered = pods
     .filter((pod) => !pod.deleting && !isChanging(pod))
@@ -97,7 +97,7 @@ function renewed(world: World, pods: PodFact[]): Decided | undefined {
   return held;
 }
 
-/** A member that does not serve as it is must not hold up its own correction. */
+/** An unavailable member must not block its own correction. */
 export const correcting: Situation = {
   reason: 'Correcting',
   decide: (world) =>
@@ -114,7 +114,7 @@ export const waiting: Situation = {
     const silent = silentOf(world);
     if (silent.length === 0) return undefined;
     const ready = `${presentOf(world).length - silent.length} of ${members} members are ready`;
-    // What Kubernetes tells wakes a pass; what only the member itself tells does not.
+    // Kubernetes changes trigger a reconcile. Changes that only the member reports do not.
     const isOnlySaid = world.pods.some((pod) => silent.includes(pod.name) && pod.ready && !pod.deleting);
     return {
       message: `${ready}; waiting for ${silent.join(', ')}`,

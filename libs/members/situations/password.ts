@@ -7,7 +7,7 @@ import type { KeepPassword, SetPassword } from '../steps/password.ts';
 import { withNotes } from '../storage/pvc-retention.ts';
 import type { Decided, Situation, World } from '../world.ts';
 
-/** The password of a cluster: made before its first member, and changed while all of them serve. */
+/** A cluster's password is created before its first member, and rotated while all members are available. */
 
 const factOf = ({ facts }: World) => (facts.password?.ok ? facts.password.value : undefined);
 
@@ -21,7 +21,7 @@ function stepOf({ rules, cluster, template }: World, step: string, why: string):
   return { step, subject: name, why: `secret ${name}: ${why}`, args };
 }
 
-/** Claims outlive their cluster, and so does what opens the data on them; but for claims that are about to go. */
+/** The password is retained as long as the PVCs, unless those are about to be deleted. */
 export function mendPassword(world: World): Step[] {
   const { rules, cluster } = world;
   const keptFor = factOf(world)?.keptFor;
@@ -51,7 +51,7 @@ const lost = ({ cluster, template }: World): Blocked => ({
   action: `create it again, with the password of before as its entry "password"${template.password?.members ? ', and that of members as "members"' : ''}. A member that still runs has the values: kubectl exec POD -- printenv`,
 });
 
-/** Somebody has made a Secret of this name before. */
+/** A Secret with this name already exists. */
 const taken = ({ cluster }: World): Blocked => ({
   rule: 'members have a password of their own, which Quorate makes',
   evidence: `secret ${passwordSecretName(cluster.name)} was there before, and has no entry "members"`,
@@ -79,15 +79,15 @@ export const passwordMissing: Situation = {
       const blocked = taken(world);
       return { message: blocked.evidence, blocked, requeueAfterMs: 2000 };
     }
-    // Clients may have it as it is. The key of members is Quorate's to make.
+    // Clients may use it as it is, but Quorate must generate the members' key.
     const isMisused =
       fact?.isOutdated || (world.template.password?.members === 'only' && !world.notes?.formed);
     if (fact?.isForeign && isMisused && holders.length === 0) return foreign(world);
     if (fact !== null) return undefined;
-    // Where no client has it, members get another one, as other settings.
+    // If no client uses the password, members get a new one like any settings change.
     const isNeeded = world.template.password?.members !== 'only';
     if (holders.length > 0 && isNeeded)
-      // No event tells when the Secret is back.
+      // Restoring the Secret triggers no event.
       return { message: 'the password is lost', about: holders, blocked: lost(world), requeueAfterMs: 5000 };
     if (!world.template.password) return undefined;
     const why = 'the password of clients and members';

@@ -9,14 +9,13 @@ import { createClaim, deletePod, deleteUnused, recordNotes, setImage } from '../
 import { claimOfPod, type Situation, type World } from '../world.ts';
 
 /**
- * Pods that could not begin, and a spec that was corrected since they were made. What has never run has no data and
- * was no part of anything, so nothing is lost where it is changed or made again. Nor is it where a member waits for an
- * image that cannot be pulled, and is given another one.
+ * Repairs pods that could not start, after the spec was corrected. A pod that never ran has no data or membership, so
+ * it is safe to change or recreate. Replacing an image that cannot be pulled is safe too.
  */
 
 /**
- * The version is recorded when the first members are made, and stays correctable as long as none of them has run. Where one
- * began with the version of before just when another was recorded, it is that of before: they are all of one version.
+ * The version is recorded with the first members, and can be corrected until one has run. If one started with the old
+ * version during a correction, the old version wins, so that all run the same.
  */
 export const versionCorrected: Situation = {
   reason: 'VersionCorrected',
@@ -38,14 +37,14 @@ export const versionCorrected: Situation = {
   },
 };
 
-/** An image that cannot be pulled, or not yet, and another one is asked for. */
+/** The image is not pulled yet, or cannot be, and the spec names another. */
 export const imageCorrected: Situation = {
   reason: 'ImageCorrected',
   decide(world) {
     const { template, notes, wantedVersion } = world;
-    // One that has run was changed in an upgrade, and keeps the version that it is to run.
+    // A pod that has run was changed by an upgrade, and keeps its target version.
     const versionOf = (pod: PodFact) => (pod.hasRun && pod.version) || template.version;
-    // So does one that is to begin with it.
+    // So does a pod created for that version.
     const isUpgraded = (pod: PodFact) => notes?.formed && pod.image === template.imageOf(wantedVersion);
     const pods = world.pods.filter(
       (pod) =>
@@ -65,7 +64,7 @@ export const imageCorrected: Situation = {
   },
 };
 
-/** Nodes, resources or claims were asked for that nobody could give, and others are asked for now. */
+/** The spec asked for unobtainable nodes, resources or PVCs, and has since changed. */
 export const specCorrected: Situation = {
   reason: 'SpecCorrected',
   decide(world) {
@@ -91,7 +90,7 @@ export const specCorrected: Situation = {
   },
 };
 
-/** Claims that were deleted before their pods could be put anywhere. Each waits for one of that name. */
+/** PVCs that were deleted before their pods were scheduled. Each pod waits for a PVC of that name. */
 export const claimMissing: Situation = {
   reason: 'ClaimMissing',
   decide(world) {
@@ -106,8 +105,8 @@ export const claimMissing: Situation = {
 };
 
 /**
- * The same where a member must not come back under its name without its data, since others rely on what it had, or voted for. Its pod
- * goes, too, and another member takes its place.
+ * As `claimMissing`, if a member must not return without its data because others rely on its data or votes. Its pod is
+ * deleted, and a new member replaces it.
  */
 export const diskGone: Situation = {
   reason: 'DiskGone',
@@ -144,7 +143,7 @@ function isOutdatedClaim(world: World, claim: ClaimFact): boolean {
 
 const namesOf = (facts: { name: string }[]): string => [...new Set(facts.map(({ name }) => name))].join(', ');
 
-/** A pod whose containers have ended for good, as one that the kubelet evicted, makes room for its successor. */
+/** Deletes a terminated pod, e.g. one that the kubelet evicted, so that it can be recreated. */
 export const podFinished: Situation = {
   reason: 'PodFinished',
   decide({ pods }) {

@@ -7,16 +7,14 @@ import { highestNumber, memberNumbers, podOf, type Situation } from '../world.ts
 import { correcting } from './ordered-set.ts';
 
 /**
- * Members that vote. They begin together, once: members that knew nothing could outvote those that have the data. So it is
- * recorded that they have formed a cluster, and who comes later joins them. A member that lost its disk has forgotten its
- * votes, so it never comes back: another one takes its place, and no number is used twice (leave out `isGapless`).
- *
- * A runbook lists them in the order of this file, and `waiting`, `renewing` and `well` of order.ts between and after them.
- * How a member gets its vote and loses it is for the engine to say. The `start` of a member are the numbers of all that it is
- * to find, its own included.
+ * Voting members. They bootstrap together and only once, because empty members could outvote those with data. Later
+ * members join the formed cluster. A member that lost its disk has forgotten its votes, so it is replaced and its
+ * ordinal is never reused (leave out `isGapless`). A runbook lists these situations in file order, with `waiting`,
+ * `renewing` and `well` of ordered-set.ts between and after them. The engine grants and removes votes. A member's
+ * `start` lists the ordinals that it must find, including its own.
  */
 
-/** `foundersOf`: those of the seeds that vote. */
+/** `foundersOf`: the initial members that vote. */
 export const formingWith = (foundersOf: (notes: Notes) => number[]): Situation => ({
   reason: 'Forming',
   decide(world) {
@@ -59,7 +57,7 @@ export const returning: Situation = {
   },
 };
 
-/** Only who is down: one that runs may not serve because it misses another one. And nobody while another one ends. */
+/** Only members that are down: a running one may just be waiting for a peer. Never while another is terminating. */
 export const correctingDown: Situation = {
   reason: correcting.reason,
   decide(world) {
@@ -69,7 +67,7 @@ export const correctingDown: Situation = {
   },
 };
 
-/** Pods are made with the version of before until a member serves with the wanted one: then its image is proven. */
+/** New pods use the old version until a member is available on the new one, which proves the image. */
 export const versionProven: Situation = {
   reason: 'VersionProven',
   decide(world) {

@@ -14,23 +14,23 @@ import { certificateFiles, clientFiles } from '../tls/certificates.ts';
 import type { Situation, World } from '../world.ts';
 
 /**
- * For a database whose members cannot begin with files of a backup (`isLoaded` in its rules). All begin empty, and a pod brings
- * the backup in as a client would. The cluster has formed when that is done, and its service for clients leads nowhere before.
- * One whose members join one at a time has to form first. It notes `loading` from its beginning, which keeps clients away instead.
+ * Logical restore, for rules with `isLoaded`. Members start empty, and a pod loads the backup as a client. Until that
+ * is done, the cluster has not formed and its client Service has no endpoints. A cluster whose members join one at a
+ * time must form first, and records `loading` to keep clients out instead.
  */
 
-/** By which such pods are found. They are no members. */
+/** Selects the loader pods, which are not members. */
 export const loaderKey = ({ namespace, name }: ClusterName) => ({
   engine: 'load',
   namespace,
   name,
 });
 
-/** What a pod has done counts for these very volumes: until the cluster has formed, a member that loses its own begins again empty. */
+/** A load counts only for these PVCs: before the cluster has formed, a member that loses its PVC restarts empty. */
 const loaderName = ({ cluster, claims }: World): string =>
   `${cluster.name}-load-${digest(claims.map(({ uid }) => uid)).slice(0, 8)}`;
 
-/** `receiversOf`: the numbers of the members that clients speak to. */
+/** `receiversOf`: the ordinals of the members that clients connect to. */
 export const loadingInto = <Where extends World>(
   receiversOf: (world: Where) => number[],
 ): Situation<Where> => ({
@@ -50,7 +50,7 @@ export const loadingInto = <Where extends World>(
       return loading && { message: why, steps: [recordNotes(world, loaded, why)], requeueAfterMs: 100 };
     }
     const message = `pod ${loaderName(world)}: brings the backup in ${origin.folder}`;
-    // Two would take each other's messages for their own.
+    // Two loaders would mistake each other's messages for their own.
     if (!pod)
       return {
         message,
@@ -77,7 +77,10 @@ function howFar({ stage, percent, sizeBytes }: FillProgress): string {
   return `${percent}% of ${size} are ${stage === 'checking' ? 'checked' : 'sent'}`;
 }
 
-/** One for members of before must not write to the present ones. Before the cluster has formed, that of now stays as its witness. */
+/**
+ * A loader for earlier members must not write to the current ones. The current loader stays as evidence until the
+ * cluster has formed.
+ */
 export const loaderLeft: Situation = {
   reason: 'LoaderLeft',
   decide(world) {

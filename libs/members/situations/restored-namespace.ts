@@ -4,8 +4,8 @@ import type { Decided } from '../world.ts';
 import { firstTier } from './deletion.ts';
 
 /**
- * A tool such as Velero has restored the namespace: all objects are copies, with other uids and without owner references. The PVCs
- * become the cluster's as after a deletion, see `dataFound`. All else is made again. Pure.
+ * After a namespace restore, e.g. by Velero, all objects have new uids and no owner references. The PVCs are adopted
+ * as in `dataFound`, and everything else is recreated. Pure.
  */
 
 export function afterRestore(facts: Facts): Decided | undefined {

@@ -10,20 +10,20 @@ import type { ResizePod } from '../steps/resize.ts';
 import { claimOfPod, type World } from '../world.ts';
 import { hasEnded, takesConfig } from './config.ts';
 
-/** How a running pod is brought to the spec of now, by the least that it takes. */
+/** The least disruptive way to update a running pod. */
 export interface Renewal {
   /** Why, as in "spec.version changed". */
   because: string;
-  /** Its container is started again with another image; it is given other resources; or the pod is made again. */
+  /** Restart the container with a new image, resize the pod in place, or recreate it. */
   by: 'image' | 'resources' | 'pod';
-  /** What it runs then. */
+  /** The version after the update. */
   version: string;
 }
 
 /**
- * `undefined` where the pod is as the spec asks for it. What its claim was made with cannot be changed this way. A version
- * that nobody has been seen to run yet is tried in the pod that there is, since pods are only made with one that is proven.
- * `version`: what it is to run; that of the spec unless a database refuses that. Pure.
+ * `undefined` if the pod matches the spec. PVC settings cannot be changed this way. An unproven version is tried in
+ * the existing pod, because new pods use only proven ones. `version` is the spec's, unless the database refuses that.
+ * Pure.
  */
 export function renewalOf(
   world: World,
@@ -44,15 +44,15 @@ export function renewalOf(
   const isOnly = (...some: string[]) => !isRestoring && paths.every((each) => some.includes(each));
   if (isOnly(path.version, path.image)) return { because, by: 'image', version };
   const by = isOnly('spec.pod.resources') && !pod.hasFixedSize ? 'resources' : 'pod';
-  // Made again while it tries a version, it would start with the one before. Whoever cannot start is corrected all the same.
+  // Recreating the pod during a version trial would revert it. A pod that cannot start is still corrected.
   const isOnTrial = !isOther && !isSame(template.version, version) && pod.hindrance === null;
   return by === 'pod' && isOnTrial ? undefined : { because, by, version };
 }
 
 /**
- * A pod that lets its member begin with a backup wants that again whenever its node starts anew, when the backup may be long
- * deleted. Then it is made again without. One that runs is restarted only if it mounts the backup's PVC: a backup pod on another
- * node could not attach that.
+ * A pod that restored a backup would try again after a node reboot, when the backup may be gone, so it is recreated
+ * without the restore. A running pod is restarted only if it mounts the backup's PVC, which would block backup pods on
+ * other nodes.
  */
 function wantsBackupAgain(world: World, pod: PodFact): boolean {
   const { origin } = world.resource;
@@ -62,8 +62,8 @@ function wantsBackupAgain(world: World, pod: PodFact): boolean {
 }
 
 /**
- * Where the pod would be made again while its claim is being deleted: Kubernetes keeps what the claim has only for as long as
- * the pod is there. So nobody ends it whose data no other member has.
+ * A PVC that is being deleted survives only as long as its pod. So the pod is not recreated if no other member has its
+ * data.
  */
 export function lossBy(world: World, pod: PodFact, { by, because }: Renewal): Blocked | undefined {
   const { name } = pod;
@@ -81,8 +81,8 @@ const isSame = (one: string, other: string): boolean =>
   one === other || (/^\d/.test(one) && /^\d/.test(other) && isSameVersion(one, other));
 
 /**
- * The step that does it. But for other resources, it takes the member away for a moment, and where the pod is made again
- * only one with its data on a claim comes back: whether it may go is for the engine to know. `evidence` as in `deletePod`.
+ * Except for a resize, the step takes the member down briefly, and a recreated pod keeps its data only on a PVC. The
+ * engine decides whether that is safe. For `evidence`, see `deletePod`.
  */
 export function renew(
   world: World,

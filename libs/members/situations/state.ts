@@ -6,7 +6,7 @@ import { recordNotes } from '../steps/plan.ts';
 import { notesOn } from '../storage/pvc-retention.ts';
 import { highestNumber, lastNumberOfServices, type Situation, type World } from '../world.ts';
 
-/** The notes do not say what is: they are torn, gone, or of an earlier time. */
+/** Situations in which the persisted state is corrupt, missing or outdated. */
 
 export const notesDamaged: Situation = {
   reason: 'NotesDamaged',
@@ -25,18 +25,18 @@ export const notesDamaged: Situation = {
   },
 };
 
-/** Services and the budget are made after the notes are recorded, so one of them is as good a witness as a member. */
+/** Services and the PDB are created after the state is recorded, so they are evidence as good as a member. */
 const hasLived = ({ services, budgets, pods, claims, cluster }: World): boolean =>
   services.length > 0 ||
   budgets.length > 0 ||
   [...pods, ...claims].some((fact) => memberNumber(cluster.name, fact.name) !== undefined);
 
-/** The annotation was removed, but something of the cluster exists: so it may have formed. */
+/** The annotation was removed, but objects of the cluster exist, so it may have formed. */
 export const notesLost: Situation = {
   reason: 'NotesLost',
   decide(world) {
     if (world.notes || !hasLived(world)) return undefined;
-    // In an upgrade the newer one may never have run, and the oldest is still what the cluster is.
+    // During an upgrade the newer version may never have run, so use the oldest.
     const versions = world.pods.map((pod) => pod.version).filter((found) => found !== '');
     const version = lowestVersion(versions) ?? world.wantedVersion;
     const lost: Notes = { seeds: 0, lastNumber: highestNumber(world), formed: true, version };
@@ -47,10 +47,9 @@ export const notesLost: Situation = {
 };
 
 /**
- * The notes are of an earlier time, as in a file that was saved then and applied again later. Where the cluster had not
- * formed yet, the members that are missing by their account would form a second cluster under the same service; and the
- * name of a member that held data would be given to another one. `evidenceOf` is what a database itself knows that shows
- * that it has formed.
+ * The state is stale, e.g. from a saved manifest that was applied again. If it says "not formed", the missing members
+ * would bootstrap a second cluster behind the same Service, and a member's name could be reused. `evidenceOf` is the
+ * database's own evidence that it has formed.
  */
 export const notesOutdated = <Where extends World>(
   evidenceOf: (world: Where, notes: Notes) => string | undefined = () => undefined,
@@ -71,13 +70,13 @@ export const notesOutdated = <Where extends World>(
     const why = hasFormed
       ? `the notes say that the cluster has not formed, but it has: ${hasFormed}`
       : `the notes say that member number ${notes.lastNumber} was given last, but service ${world.cluster.name} says ${given}`;
-    // A cluster gets more numbers than it began with only when it has formed.
+    // New ordinals are assigned only after the cluster has formed.
     const corrected = { ...notes, lastNumber: highestNumber(world), formed: true };
     return { message: why, steps: [recordNotes(world, corrected, why)], requeueAfterMs: 100 };
   },
 });
 
-/** What is only made, or opened, after it was recorded that the cluster has formed. */
+/** Objects that are created or opened only after the cluster is recorded as formed. */
 function objectsOfFormed(world: World): string | undefined {
   const [budget] = world.budgets;
   return openService(world) ?? (budget && `disruption budget ${budget.name} exists`);
@@ -90,7 +89,10 @@ function openService({ rules, cluster, template, services }: World): string | un
   return isOpen ? `service ${client} leads to its members` : undefined;
 }
 
-/** Who votes is noted while members can say so. `votersOf`: their names, sorted; `forWhen`: what that is good for. */
+/**
+ * Records the voters while the members can report them. `votersOf` returns their sorted names, and `forWhen` states
+ * the purpose.
+ */
 export const votersNotedBy = <Where extends World>(
   votersOf: (world: Where) => string[] | undefined,
   forWhen = 'they have no majority',

@@ -1,7 +1,7 @@
 import { modeOf, onlyTls } from '../tls/modes.ts';
 import type { Situation } from '../world.ts';
 
-/** All members have come as far as they may before applications know how to connect. No event tells when they do. */
+/** The members cannot proceed until applications have the new connection details. No event signals that. */
 export const announced: Situation = {
   reason: 'TlsTurning',
   decide({ template, spec }) {

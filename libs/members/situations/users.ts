@@ -1,7 +1,7 @@
 import { type AccessFact, accessChange } from '../auth/users.ts';
 import type { Decided, Situation, World } from '../world.ts';
 
-/** The member that takes writes, what it was told last, and how a step comes to it. */
+/** The primary, the users last applied to it, and how a step connects to it. */
 interface Leader {
   name: string;
   access: AccessFact;
@@ -19,7 +19,7 @@ function unread({ template, facts }: World, present: AccessFact): Decided | unde
     : undefined;
 }
 
-/** Users and databases are made, or changed, where writes are taken. All others get them as all other data. */
+/** Users and databases are changed on the primary, and reach the other members by replication. */
 export const accessChanged = <Where extends World>(
   leaderOf: (world: Where) => Leader | undefined,
 ): Situation<Where> => ({

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Lengths of time as people write them in a spec: `90s`, `30m`, `12h`, `7d`, `2w`, and 0. */
+/** Durations in a spec: `90s`, `30m`, `12h`, `7d`, `2w`, and 0. */
 
 const unitsMs = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
 
@@ -13,7 +13,7 @@ export const duration = z.union(
   { error },
 );
 
-/** In milliseconds; `undefined` where the text is none. */
+/** `undefined` if the text is not a duration. */
 export function durationMs(text: string): number | undefined {
   if (!written.test(text)) return undefined;
   const unit = text.at(-1) as keyof typeof unitsMs;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Template } from '../rules.ts';
 
-/** How a spec asks for clients outside the Kubernetes cluster, see external.ts. */
+/** The schema of external access. See objects/external-services.ts. */
 
 const hostName = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const isIp = (host: string): boolean => /^[\d.]+$/.test(host);
@@ -35,7 +35,7 @@ export const externalAccess = z
 
 export type ExternalAccess = NonNullable<z.infer<typeof externalAccess>>;
 
-/** Refuses what lets everybody in, and what clients could not come to. */
+/** Rejects external access without authentication, or without a reachable address. */
 export function checkExternalAccess(
   {
     externalAccess: asked,
@@ -55,7 +55,7 @@ export function checkExternalAccess(
     refuse(['host'], 'each member has a name below this one, so it cannot be an address');
 }
 
-/** What certificates are to be good for beside the names inside. */
+/** Extra subject alternative names for external access. */
 export function externalNames({ external }: Template): string[] {
   if (!external) return [];
   const { type, host } = external;

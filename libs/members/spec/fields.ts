@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Template } from '../rules.ts';
 import { duration } from './duration.ts';
 
-/** Fields that the specs of all our own kinds have in common, so that who knows one knows all. */
+/** Spec fields shared by all of Quorate's own kinds. */
 
 export const paused = z
   .boolean()
@@ -53,7 +53,7 @@ export const storage = z.object({
 
 export type Storage = z.infer<typeof storage>;
 
-/** What a template says of its members' claims. */
+/** The PVC part of a template. */
 export const claimFor = ({
   size,
   class: storageClassName,
@@ -66,7 +66,7 @@ export const claimFor = ({
   keepAfterDelete: keep?.toString(),
 });
 
-/** Where a spec that has these fields says what its members have in common. */
+/** The spec paths of a kind that uses these fields. */
 export const ownPaths = {
   version: 'spec.version',
   image: 'spec.image',
@@ -74,7 +74,7 @@ export const ownPaths = {
   claim: 'spec.storage',
 };
 
-/** Refuses each of the database's own settings that has a problem, under its name. */
+/** Reports each invalid database setting under its name. */
 export const refuseSettings =
   (problemOf: (name: string, value: unknown) => string | undefined) =>
   (settings: Record<string, unknown>, context: z.RefinementCtx): void => {
@@ -84,7 +84,7 @@ export const refuseSettings =
     }
   };
 
-/** Whose password it is, the kind says. */
+/** Each kind describes whose password this is. */
 export const password = z.object({
   secret: z
     .string()

@@ -3,13 +3,13 @@ import { seedNumbers } from '../state.ts';
 import { claimOf, memberNumbers, podOf, type World } from '../world.ts';
 
 /**
- * Members in groups, such as racks, or controllers and brokers. A member stays in the group that it was made for, and its pod and its
- * claim say which that is. A cluster without groups has one, which is `undefined`. Pure.
+ * Member groups, such as racks, or controllers and brokers. A member never changes its group, which is marked on its
+ * pod and PVC. A cluster without groups has the single group `undefined`. Pure.
  */
 
 type Group = string | undefined;
 
-/** The group of this member. One that is not there yet joins the first group that lacks a member. */
+/** A new member joins the first group that lacks one. */
 export function groupOf(world: World, number: number): Group {
   const { notes, template } = world;
   const [claim, pod] = [claimOf(world, number), podOf(world, number)];
@@ -26,13 +26,13 @@ export const joining = <Where extends World>(world: Where, group: Group): Where 
 });
 
 export interface Balance {
-  /** The group of each member that is missing, in the order in which they are to be made. */
+  /** The group of each missing member, in creation order. */
   lacking: Group[];
-  /** The numbers of the members that their groups have too many, in order. They are the last of each. */
+  /** The sorted ordinals of surplus members: the last ones of each group. */
   surplus: number[];
 }
 
-/** Compares the members that are here, or have their data, with those that are wanted. Not for members without gaps. */
+/** Compares the members that exist or have data with the desired ones. Not for gapless numbering. */
 export function balanceOf(world: World): Balance {
   const { template } = world;
   const lacking: Group[] = [...(template.groups?.wanted ?? Array.from<Group>({ length: template.members }))];
@@ -44,13 +44,13 @@ export function balanceOf(world: World): Balance {
   return { lacking, surplus };
 }
 
-/** Whether clients come to this member. */
+/** Whether clients connect to this member. */
 export function isForClients(world: World, number: number): boolean {
   const { forClients } = world.template.groups ?? {};
   return forClients === undefined || groupOf(world, number) === forClients;
 }
 
-/** The template with what the group of this member has of its own. */
+/** The template with the overrides of this member's group. */
 export function withGroup(world: World, number: number): Template {
   const { template } = world;
   const group = groupOf(world, number);

@@ -3,20 +3,20 @@ import { z } from 'zod';
 /** `spec.pod` of every kind: how the pods of the members are made. */
 
 const strings = z.record(z.string(), z.string());
-/** A part of the Kubernetes API that is passed on as it is; the API server checks it when the pod is made. */
+/** Passed through unchanged. The API server validates it when the pod is created. */
 export const passedOn = z.looseObject({});
 
-/** Labels that Quorate sets itself; one of the user's of that name would break selection. One that ends in `/` or `_` is a beginning. */
+/** Reserved labels, which selectors depend on. An entry ending in `/` or `_` is a prefix. */
 const ownLabels = ['app.kubernetes.io/managed-by', 'quorate.io/'];
 
-/** Variables of a container, as in a pod. Their values are secret: a name that ends in `Env`, or is `env`, says so. */
+/** Container environment variables. The field must be named `env` or `…Env`, so that its values are redacted. */
 export const variables = (description: string) =>
   z
     .array(z.looseObject({ name: z.string().min(1).describe('Name of the environment variable.') }))
     .optional()
     .describe(description);
 
-/** The schema, for a kind whose objects have these labels as well. */
+/** `otherLabels`: more labels that this kind reserves. */
 export function podSpec(otherLabels: string[] = []) {
   const reserved = [...otherLabels, ...ownLabels];
   const isReserved = (label: string) =>

@@ -4,7 +4,7 @@ const binary = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 const decimal = ['', 'k', 'M', 'G', 'T', 'P', 'E'];
 const fractions = ['', 'm', 'u', 'n'];
 
-/** As a number; `undefined` where the text is no quantity. */
+/** `undefined` if the text is not a quantity. */
 export function amountOf(quantity: string): number | undefined {
   const [, number, unit = ''] =
     /^\+?((?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][-+]?[0-9]+)?)([EPTGMk]i?|Ki|[mun])?$/.exec(quantity) ?? [];

@@ -10,11 +10,11 @@ interface OwnKind<Spec extends z.ZodType> {
   /** In one sentence, for `kubectl explain`. */
   description: string;
   spec: Spec;
-  /** The field of the spec that says how many there are to be; `members`, if absent. */
+  /** The spec field with the member count. Defaults to `members`. */
   counted?: string;
 }
 
-/** A kind of the group quorate.io: its status, its columns in `kubectl get`, and `kubectl scale` are those of all. */
+/** A kind in the group quorate.io, with the shared status, printer columns and scale subresource. */
 export function ownKind<Spec extends z.ZodType>(own: OwnKind<Spec>): ResourceDefinition & { spec: Spec } {
   const { kind, plural, description, spec, counted = 'members' } = own;
   const noun = `${counted[0]?.toUpperCase()}${counted.slice(1)}`;

@@ -4,20 +4,20 @@ import { compareVersions } from './versions.ts';
 /** What is known of the releases of a database, and the condition that warns of an old one. Pure. */
 
 export interface Versions {
-  /** As its makers write it. */
+  /** The vendor's spelling. */
   product: string;
   /** Of new clusters. The API server stores it in the resource, so a later default does not change a running cluster. */
   default?: string;
   /** The oldest first. */
   series: Series[];
-  /** For the docs: what holds for upgrades beside `upgradesFrom`. */
+  /** For the docs: upgrade rules other than `upgradesFrom`. */
   upgrades: string;
 }
 
 export interface Series {
-  /** What its versions begin with, e.g. "3.5". */
+  /** The version prefix, e.g. "3.5". */
   name: string;
-  /** The day from which its makers no longer fix it; `true` if that has passed and the day is not known. */
+  /** The end-of-life date. `true` if it has passed and the date is unknown. */
   endOfLife?: string | true;
   /** The oldest version that can be upgraded to it in one step. */
   upgradesFrom?: string;
@@ -62,6 +62,6 @@ export function versionSupported(
   };
 }
 
-/** What is said of a `spec.version` that is none. YAML reads 17.10 as the number 17.1. */
+/** The message for an invalid `spec.version`. YAML reads 17.10 as the number 17.1. */
 export const wholeVersion = (versions: Versions): string =>
   `must be a whole version in quotes, e.g. "${versions.default}"`;

@@ -12,7 +12,7 @@ export function compareMinors(a: string, b: string): number {
 
 export const isSameVersion = (a: string, b: string): boolean => compareVersions(a, b) === 0;
 
-/** The lowest of these; `undefined` of none. */
+/** `undefined` for an empty list. */
 export const lowestVersion = (versions: string[]): string | undefined =>
   versions.toSorted(compareVersions)[0];
 

@@ -10,20 +10,20 @@ import { inNamespace } from './advice.ts';
 import { growthCauses, waitingCause } from './slow-pods.ts';
 
 /**
- * What keeps a cluster from being as it is asked for and takes a person to mend: nodes, the scheduler, storage,
- * images, and what a database itself complains of. For the condition Degraded, which names the object, what is said of it and what a person can do. Pure.
+ * A problem that needs a user's action: nodes, scheduling, storage, images, or a database alarm. The condition
+ * Degraded names the object, the problem and the remedy. Pure.
  */
 export interface Cause {
   reason: string;
-  /** What it hinders, e.g. `example-1`. */
+  /** The affected object, e.g. `example-1`. */
   object: string;
-  /** What is the matter, after the names of the objects. */
+  /** The problem, phrased to follow the object names. */
   problem: string;
   action: string;
   sinceMs: number;
 }
 
-/** The most telling first: what comes later often follows from what comes before. */
+/** Most significant first: later causes often follow from earlier ones. */
 const precedence = [
   'NodeNotReady',
   'VolumeNodeUnavailable',
@@ -41,14 +41,14 @@ const precedence = [
   'MemberNotReady',
 ];
 
-/** What is normal for a moment, e.g. a pod that waits until its claim is bound, is no cause before so long. */
+/** Grace period for states that are briefly normal, e.g. a pod waiting for its PVC to bind. */
 const patienceMs = 5000;
-/** A container that has run for so long again has got over what ended it. */
+/** A container that has run this long since a crash has recovered. */
 const settledMs = 20_000;
 
 /**
- * The condition for all causes, and when to look again for one that is still given time. `own` are those that the
- * database tells of itself, the most telling first: they come before all others.
+ * The condition for all causes, and when the next grace period ends. `own` are the database's own causes, most
+ * significant first. They take precedence.
  */
 export function degraded(world: World, own: Cause[] = []): { condition: Condition; requeueAfterMs?: number } {
   const found = [
@@ -67,7 +67,7 @@ export function degraded(world: World, own: Cause[] = []): { condition: Conditio
   };
 }
 
-/** With its own words, if it has said or refused anything. A pod may be ready while its member does not serve. */
+/** Quotes the member's answer or refusal, if any. A ready pod's member can still be unavailable. */
 function notServing({ rules, facts }: World, { name, ready }: PodFact): string {
   const said = facts.members[name];
   const why =
@@ -89,7 +89,7 @@ function conditionOf(world: World, causes: Cause[]): Condition {
         : 'nothing hinders the cluster';
     return { type: 'Degraded', status: 'False', reason: 'NoHindrance', message };
   }
-  // One sentence for all that suffer from the same.
+  // One sentence for all objects with the same problem.
   const same = new Map<string, string[]>();
   for (const { object, problem, action } of causes) {
     const said = `${problem}. What you can do: ${inNamespace(action, cluster.namespace)}.`;
@@ -113,7 +113,7 @@ function causesOf(world: World): Cause[] {
   );
 }
 
-/** `null` where the node is gone; `undefined` where it is well, or could not be asked. */
+/** `null` if the node is deleted. `undefined` if it is healthy or could not be read. */
 function badNode({ facts }: World, { nodeName }: PodFact): NodeFact | null | undefined {
   const answer = nodeName === null ? undefined : facts.nodes[nodeName];
   if (!answer?.ok || answer.value?.ready) return undefined;
@@ -137,7 +137,7 @@ function nodeCause(world: World, pod: PodFact): Cause[] {
   return [{ reason: 'NodeNotReady', object, ...said, sinceMs: node?.sinceMs ?? 0 }];
 }
 
-/** A pod should have ended and is still there: nobody has confirmed that its process does not run any more. */
+/** A pod is stuck terminating, so its process may still be running. */
 function terminatingCause(world: World, pod: PodFact): Cause[] {
   if (pod.endsByMs === null) return [];
   const isLost = badNode(world, pod) !== undefined;
@@ -155,7 +155,7 @@ function terminatingCause(world: World, pod: PodFact): Cause[] {
   ];
 }
 
-/** Somebody has deleted the claim of a member that runs: nothing shows it until the pod ends, and then the data is gone. */
+/** A running member's PVC was deleted. The data disappears as soon as the pod stops. */
 function claimTerminatingCause({ claims }: World, { name, claimName, hasRun, deleting }: PodFact): Cause[] {
   const claim = claims.find((each) => each.name === claimName);
   if (!claim?.deleting || !hasRun || deleting) return [];
@@ -172,7 +172,7 @@ function claimTerminatingCause({ claims }: World, { name, claimName, hasRun, del
 
 function podCause(world: World, pod: PodFact): Cause[] {
   const { hindrance } = pod;
-  // What a pod says of itself is out of date where its node is lost, and does not matter where it is going.
+  // A pod's status is stale on a lost node, and irrelevant while it terminates.
   if (!hindrance || pod.deleting || badNode(world, pod) !== undefined) return [];
   const { reason, sinceMs, runsSinceMs } = hindrance;
   if (runsSinceMs !== null && world.nowMs - runsSinceMs >= settledMs) return [];
@@ -184,7 +184,7 @@ function podCause(world: World, pod: PodFact): Cause[] {
   return [{ reason, object: pod.name, problem, action: actionFor(world, reason), sinceMs }];
 }
 
-/** Its member runs on and is ready, and yet refuses writes. */
+/** The member is running and ready, but refuses writes. */
 function roomCause(world: World, { name: object }: PodFact): Cause[] {
   const said = world.facts.members[object];
   if (said === undefined || !world.rules.lacksRoom?.(said)) return [];
@@ -195,7 +195,7 @@ function roomCause(world: World, { name: object }: PodFact): Cause[] {
 const makeRoom = ({ template }: World): string =>
   `raise the size in ${template.paths.claim}, or make room on the node if its volumes share a disk; delete none of the member's files`;
 
-/** A pod that cannot be scheduled because of its claim. */
+/** A pod that cannot be scheduled because of its PVC. */
 function claimCause(
   world: World,
   pod: PodFact,
@@ -228,7 +228,7 @@ function volumeCause(world: World, pod: PodFact, { sinceMs }: Hindrance): Cause 
         ? 'out of service'
         : 'NotReady';
   const { namespace } = world.cluster;
-  // Members that are numbered without gaps each have data of their own.
+  // With gapless numbering, each member has its own data.
   const otherwise = world.rules.isGapless
     ? `to give up its data: kubectl delete pvc,pod ${name} -n ${namespace}`
     : `to replace the member: quorate replace ${name} -n ${namespace}`;

@@ -22,7 +22,7 @@ export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
       'logs',
     );
   if (startingSinceMs === undefined || (hindrance && hindrance.runsSinceMs === null)) return [];
-  // To copy a member, to pull an image and to fetch a backup take their time.
+  // Cloning a member, pulling an image and downloading a backup take time.
   if (hasRun)
     return cause(
       'MemberNotReady',

@@ -9,9 +9,8 @@ import { amountOf } from '../spec/quantity.ts';
 import { claimOfPod, type World } from '../world.ts';
 
 /**
- * Whether the members are as the spec of now asks for. Until all pods are, the condition SpecApplied names the fields and
- * the pods, and `advice` tells what Quorate does about it, or what a person can do. A claim stays as it was made. `unused` are
- * fields of the spec that have no effect. Pure.
+ * The condition SpecApplied lists the outdated fields and pods. `advice` says what Quorate does or the user can do
+ * about them. PVCs are never recreated. `unused` are spec fields without effect. Pure.
  */
 export function specApplied(world: World, advice: string, unused: string[] = []): Condition {
   const older = new Map<string, string[]>();
@@ -48,7 +47,7 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
   return { type, status: 'False', reason: 'PodsOlder', message };
 }
 
-/** Paths of the fields that the pod was not made with; none where it does not say what it was made with. */
+/** Paths of the outdated fields. Empty if the pod does not record what it was created with. */
 export function differingFields(world: World, pod: PodFact): string[] {
   const template = templateOf(world, pod);
   const { paths } = template;
@@ -68,14 +67,14 @@ export function differingFields(world: World, pod: PodFact): string[] {
   return found;
 }
 
-/** A claim may have more than is asked for, since none can shrink. */
+/** A PVC may be larger than requested, since it cannot shrink. */
 function isAsked({ madeFor, size }: ClaimFact, template: Template): boolean {
   if (madeFor === null) return true;
   const [has, wanted] = [amountOf(size ?? ''), amountOf(claimSizeOf(template) ?? '')];
   return madeFor === claimMadeFor(template) && (has === undefined || wanted === undefined || has >= wanted);
 }
 
-/** Whether what is there has all that was asked for; the API server fills in what was not. */
+/** A subset comparison, because the API server adds defaults. */
 function isAsAsked(present: unknown, wanted: unknown): boolean {
   if (Array.isArray(wanted)) {
     return (

@@ -8,7 +8,7 @@ import { placementSchema } from '../nodes/survival.ts';
 import { type Decided, type World, wantedNames } from '../world.ts';
 import { specApplied } from './spec-applied.ts';
 
-/** The status of all our own kinds, and how it is made. No text in it is empty: API servers before 1.21 take that for null. */
+/** The status of Quorate's own kinds. It has no empty strings: API servers before 1.21 treat them as null. */
 
 const conditionTypes =
   'Available: the cluster serves clients. Recovering, Scaling, Upgrading: that operation is in progress. ' +
@@ -42,7 +42,7 @@ export const memberStatus = observedStatus(conditionTypes).extend({
     .describe('Secret with the connection details for applications.'),
 });
 
-/** What `kubectl get` shows of a kind; `wantedPath` is where the spec says how many members there are to be. */
+/** The printer columns. `wanted` is the column for the desired member count. */
 export const memberColumns = (wanted: Omit<PrinterColumn, 'type'>): PrinterColumn[] => [
   { ...wanted, type: 'integer' },
   {
@@ -71,25 +71,25 @@ export const memberColumns = (wanted: Omit<PrinterColumn, 'type'>): PrinterColum
   },
 ];
 
-/** How a cluster is, in the terms that all have in common. */
+/** A cluster's health, in terms common to all databases. */
 export interface Health {
-  /** Whether clients are served, and the same in one sentence. */
+  /** Whether the cluster is available, and the same as a sentence. */
   serves: boolean;
   sentence: string;
   ready: string[];
   unready: string[];
-  /** How many members there are to be. */
+  /** Desired number of members. */
   wanted: number;
-  /** How many there are, those that join or leave included. */
+  /** Current members, including those joining or leaving. */
   present: number;
-  /** Data is being moved to them, or away. */
+  /** Data is being rebalanced. */
   isMoving?: boolean;
   currentVersion: string;
-  /** What members are being brought to. */
+  /** The target of an upgrade. */
   targetVersion?: string | undefined;
   /** It has served before. */
   formed: boolean;
-  /** What a person can do where pods are not as the spec asks for. */
+  /** What the user can do about outdated pods. */
   advice: string;
 }
 
@@ -126,7 +126,7 @@ export function statusFor(world: World, reason: string, { message }: Decided, he
   };
 }
 
-/** The status of a cluster whose rules tell who serves. `health`: what a database knows better, or besides. */
+/** The status of a cluster whose rules define availability. `health` overrides or extends the defaults. */
 export function statusOf(
   world: World,
   reason: string,

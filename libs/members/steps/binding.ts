@@ -16,24 +16,27 @@ export interface ApplyBinding {
   /** Of the Secret. */
   metadata: ObjectMeta;
   address: Address;
-  /** The version of the Secret that has the password; `null` where clients need none. */
+  /** The version of the password Secret. `null` if clients need no password. */
   passwordVersion: string | null;
-  /** Where the authority of members is, where clients come with TLS. */
+  /** Where to find the CA certificate, if clients use TLS. */
   authority: CertificateFiles | null;
-  /** Noted if applications are to come another way. Members wait until they know that. */
+  /** Recorded when the connection method changes. Members wait for applications to pick that up. */
   nowMs?: number;
 }
 
 type Entries = Record<string, string | undefined>;
 
-/** Which annotation notes that change. Another password or authority needs none: members take no more clients than before for it. */
+/**
+ * The annotation that records the change. A new password or CA needs none, because it does not change which clients
+ * the members accept.
+ */
 function annotationFor(before: Entries, after: Entries): string | undefined {
   const hasTls = (entries: Entries) => 'ca.crt' in entries;
   if (hasTls(before) !== hasTls(after)) return changedAtAnnotation;
   return before['port'] === after['port'] ? undefined : portChangedAtAnnotation;
 }
 
-/** Makes or mends the Secret for applications. That of an earlier cluster of this name becomes this one's. */
+/** Ensures the connection Secret, and adopts that of an earlier cluster with this name. */
 export const applyBinding =
   (rules: Rules): StepAction =>
   async (args: ApplyBinding, context: ActContext): Promise<StepOutcome> => {

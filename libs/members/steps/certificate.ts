@@ -8,15 +8,15 @@ import { type IssuerRef, issuerAnnotation } from '../tls/issuer.ts';
 import { createObject, deleteObject, nameTaken, patchSeen } from './objects.ts';
 
 export interface IssueCertificate {
-  /** Of the Secret that has the authority with its key, which no pod gets. */
+  /** Of the Secret with the CA and its key, which no pod mounts. */
   authority: ObjectMeta;
   /** Of the Secret that members get. */
   certificate: ObjectMeta;
-  /** The DNS names and addresses that it is good for. */
+  /** Subject alternative names: DNS names and IP addresses. */
   names: string[];
-  /** From when on it is valid. */
+  /** Start of the validity period. */
   nowMs: number;
-  /** Nobody trusts an authority yet, so that one may be made. */
+  /** No CA is trusted yet, so a new one may be created. */
   mayBegin: boolean;
   renewsAuthority: boolean;
 }
@@ -31,7 +31,7 @@ const validity = (nowMs: number, days: number) => ({
   notAfter: new Date(nowMs + days * dayMs),
 });
 
-/** Makes or renews the certificate of a cluster's members, and before that its authority where there is none. */
+/** Issues or renews the members' certificate, and first creates the CA if there is none. */
 export async function issueCertificate(args: IssueCertificate, context: ActContext): Promise<StepOutcome> {
   const authority = await authorityFor(args, context);
   if ('outcome' in authority) return authority;
@@ -47,26 +47,27 @@ export async function issueCertificate(args: IssueCertificate, context: ActConte
 export interface ChangeIssuer {
   /** Of the Secret that members get. */
   certificate: ObjectMeta;
-  /** The Certificate by which another issuer was asked for it. */
+  /** The previous issuer's cert-manager Certificate. */
   before: { name: string; uid: string } | null;
-  /** The cluster's resource, which says from now on who issues it; `null`: Quorate. */
+  /** The cluster's resource, on which the new issuer is recorded. `null` means Quorate. */
   resource: { uid: string };
   issuer: IssuerRef | null;
 }
 
 /**
- * Makes room for the certificate of another issuer, which nobody has yet. The one of before goes first: members would begin with it, and
- * cert-manager may take it for its own.
+ * Prepares for a new issuer. The old certificate is deleted first: members would start with it, and cert-manager might
+ * adopt it.
  */
 export const changeIssuer =
   (definition: ResourceDefinition): StepAction =>
   async (args: ChangeIssuer, context: ActContext): Promise<StepOutcome> => {
     const { certificate, before, resource, issuer } = args;
     const { kube, key, signal } = context;
-    // cert-manager can be told to put its Certificate in control of the Secret, and there can be but one.
+    // cert-manager can make its Certificate the Secret's controller, and there can be only one.
     const ownerReferences = certificate.ownerReferences?.map((owner) => ({ ...owner, controller: false }));
     if (before) {
-      // Who deletes the Secret to have it issued anew gets one that has no owner. As long as there is the Certificate, that is known to be ours.
+      // A Secret that was deleted to force reissuance returns without an owner. The Certificate shows that it is
+      // Quorate's.
       if (await kube.get(resourceTypes.secret, key.namespace, certificate.name, signal))
         await patchSeen('secret', certificate.name, { metadata: { ownerReferences } }, context);
       const deleted = await deleteObject({ type: 'certificate', ...before }, context);
@@ -102,20 +103,20 @@ async function authorityFor(
   );
   const { 'tls.crt': certificate, 'tls.key': before } = entriesOf(present);
   if (issued && !isMadeFor(issued, key, owner?.uid)) throw nameTaken('secret', ofMembers.name);
-  // A CA that a person has put back is known by the certificates that it has signed.
+  // A manually restored CA is recognized by the certificates that it signed.
   const isTrusted = certificate !== undefined && certificate === entriesOf(issued)['ca.crt'];
   if (present && !isTrusted && !isMadeFor(present, key, owner?.uid)) throw nameTaken('secret', metadata.name);
   if (certificate !== undefined && before !== undefined && !renewsAuthority)
     return authorityOf({ certificate, key: before });
   if (before === undefined && !mayBegin)
     return { outcome: 'moved', detail: `secret ${metadata.name} is gone, whose authority members trust` };
-  // With the key of before: who trusts the old one trusts what the new one issues, and the other way round.
+  // Reuse the key, so that the old and new CA certificates validate each other's certificates.
   const authority = await createAuthority(metadata.name, validity(nowMs, authorityDays), before);
   const kept = await keep(metadata, { 'tls.crt': authority.certificate, 'tls.key': authority.key }, context);
   return kept.outcome === 'done' ? authority : kept;
 }
 
-/** Puts this into the Secret, all at one moment: a key goes with its certificate. */
+/** Writes the Secret atomically, so that key and certificate always match. */
 async function keep(
   metadata: ObjectMeta,
   entries: Record<string, string>,

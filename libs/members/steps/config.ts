@@ -9,10 +9,10 @@ import { patchSeen } from './objects.ts';
 export interface TakeConfig {
   name: string;
   uid: string;
-  /** `null` where its process does not run. */
+  /** `null` if the process is not running. */
   ip: string | null;
   text: string;
-  /** How it speaks TLS from then on, where it can turn to that while it runs. */
+  /** The new TLS mode, if the member can switch online. */
   tls?: MemberTls;
 }
 
@@ -24,8 +24,8 @@ function runOf({ metadata, status }: KubeObject): string | undefined {
 }
 
 /**
- * Gives a member other settings: first its process, by `take`, and then its pod, for every later start. Cut off between the
- * two, the pod still tells that it is to be done. `take` is told what the pod has had, and may answer another text for it.
+ * Applies a config to the running process with `take`, then to the pod for later starts. If interrupted, the pod still
+ * shows the change as pending. `take` gets the pod's previous text, and may return another text to store.
  */
 export function takeConfig(
   take: (ip: string, text: string, signal: AbortSignal, before: string) => Promise<void> | Promise<string>,
@@ -41,7 +41,7 @@ export function takeConfig(
     try {
       taken = ip === null ? undefined : await take(ip, text, signal, before);
     } catch (error) {
-      // The next plan reads it, see working-config.ts.
+      // The next plan reads it, see situations/config-rollback.ts.
       if (error instanceof QuorateError && !error.retryable && run) {
         const annotations = {
           [configOutcomeAnnotation]: `${run} ${digest(text)} ${error.message.slice(0, 500)}`,

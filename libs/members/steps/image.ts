@@ -13,7 +13,7 @@ export interface SetImage {
   /** The pod that was seen. */
   name: string;
   uid: string;
-  /** As it was seen, where nothing of it may have changed since: what had not run then may run by now. */
+  /** Set if the pod must be unchanged since it was observed: it may have started since. */
   resourceVersion?: string;
   version: string;
   image: string;
@@ -25,9 +25,8 @@ interface Pod extends KubeObject {
 }
 
 /**
- * Changes the image of a running pod, which Kubernetes allows: the kubelet ends the container in order and starts it
- * again with the new image, and the pod keeps its uid, its address and its volumes. The change is noted on the pod
- * together with the container that it found, so that everybody can see until when that one still runs.
+ * Changes a pod's image in place. The kubelet restarts the container, and the pod keeps its uid, IP and volumes. The
+ * current container ID is recorded, to tell when the restart has happened.
  */
 export function setImage(rules: Rules): StepAction {
   const isMember = ({ name }: { name: string }): boolean => name === rules.name;
@@ -58,7 +57,7 @@ export function setImage(rules: Rules): StepAction {
       const changed = (await kube.patch(resourceTypes.pod, key.namespace, name, patch, signal)) as Pod;
       const imageOf = ({ spec }: Pod) => spec.containers.find(isMember)?.image;
       if (imageOf(changed) !== imageOf(pod)) return { outcome: 'done', detail: image };
-      // Admission has put the same in its place as before, so no container is started again.
+      // Admission rewrote the image to its previous value, so no container restarts.
       const none = { metadata: { uid, annotations: { [changedFromAnnotation]: null } } };
       await kube.patch(resourceTypes.pod, key.namespace, name, none, signal);
       return { outcome: 'done', detail: `${image}, which is what it runs already` };

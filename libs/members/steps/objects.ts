@@ -5,7 +5,7 @@ import { isOfEarlier } from '../objects/owned.ts';
 import { firstStartAnnotation } from '../objects/pod.ts';
 import { annotationsOn } from '../objects/services.ts';
 
-/** Steps on Kubernetes objects. Each touches exactly the object that was seen, by uid. */
+/** Steps on Kubernetes objects. Each acts only on the observed object, by uid. */
 
 export interface ApplyObject {
   type: 'service' | 'budget' | 'certificate';
@@ -23,7 +23,7 @@ export interface DeleteObject {
   uid: string;
   /** Delete only if nothing of it has changed since. */
   resourceVersion?: string;
-  /** A pod goes without the confirmation of its kubelet. */
+  /** Deletes a pod without waiting for its kubelet. */
   force?: true;
 }
 
@@ -31,11 +31,11 @@ export interface SetLabels {
   type: 'pod' | 'claim' | 'service' | 'budget' | 'secret';
   name: string;
   uid: string;
-  /** `null` takes one off. */
+  /** `null` removes a label. */
   labels: Record<string, string | null>;
 }
 
-/** Makes or mends the object. One that this cluster does not own serves somebody else, and is left alone. */
+/** Creates or updates the object, unless it exists and this cluster does not own it. */
 export async function applyObject({ type, object }: ApplyObject, context: ActContext): Promise<StepOutcome> {
   const { name } = object.metadata;
   const present = await context.kube.get(resourceTypes[type], context.key.namespace, name, context.signal);
@@ -55,13 +55,13 @@ interface ServiceSpec {
 }
 
 /**
- * A merge patch that sets the labels, our annotations and just what `serviceShape` compares. A server-side apply would keep what somebody else has
- * put there: a port that was changed would stand beside ours under the same name, which the API refuses.
+ * A merge patch for the labels, Quorate's annotations and the fields in `serviceShape`. Server-side apply would keep
+ * another manager's changed port next to ours under the same name, which the API rejects.
  */
 function serviceMending(present: KubeObject, wanted: KubeObject): object {
   const { selector: before = {}, ports: known = [] } = (present['spec'] ?? {}) as ServiceSpec;
   const { type, ports, selector, publishNotReadyAddresses } = (wanted['spec'] ?? {}) as ServiceSpec;
-  // Clients outside know it.
+  // External clients depend on the node port.
   const withNodePort = (port: { name?: string }) => {
     const { nodePort } = known.find(({ name }) => name === port.name) ?? {};
     return nodePort === undefined ? port : { ...port, nodePort };
@@ -81,7 +81,7 @@ function serviceMending(present: KubeObject, wanted: KubeObject): object {
   };
 }
 
-/** Takes all of these away, in a merge patch. */
+/** A merge patch that removes all these keys. */
 const nothingIn = (before: Record<string, string>) =>
   Object.fromEntries(Object.keys(before).map((name) => [name, null]));
 
@@ -96,7 +96,7 @@ const hasSameOwner = (present: KubeObject, wanted: KubeObject): boolean =>
 export const nameTaken = (type: string, name: string): QuorateError =>
   new QuorateError('NAME_TAKEN', `${type} ${name} exists and is not of this cluster`, { type, name });
 
-/** Creates the object. One that this cluster already owns under that name is as good; anybody else's is not. */
+/** An existing object with that name counts as success only if this cluster owns it. */
 export async function createObject(
   { type, object }: CreateObject,
   context: ActContext,
@@ -119,7 +119,7 @@ export async function createObject(
     ([label, value]) => present.metadata.labels?.[label] === value,
   );
   if (isFound) return { outcome: 'nothing', detail: 'it exists already' };
-  // Somebody took its labels off, so that it was not seen.
+  // Its labels were removed, so it was not observed.
   const labelled = await setLabels({ type, name, uid: present.metadata.uid ?? '', labels }, context);
   return { ...labelled, detail: 'it exists already, and gets its labels back' };
 }
@@ -129,7 +129,7 @@ export interface NoteBegun {
   uid: string;
 }
 
-/** From now on the member never begins as a new one, whatever becomes of its volume. */
+/** After this, the member never bootstraps as a new one, even if its volume is wiped. */
 export function noteBegun({ name, uid }: NoteBegun, context: ActContext): Promise<StepOutcome> {
   return patchSeen('pod', name, { metadata: { uid, annotations: { [firstStartAnnotation]: '' } } }, context);
 }
@@ -137,11 +137,10 @@ export function noteBegun({ name, uid }: NoteBegun, context: ActContext): Promis
 export interface GrowClaim {
   name: string;
   uid: string;
-  /** How much it is to have. */
   size: string;
 }
 
-/** Asks for more storage on a claim, which its storage class must allow. */
+/** Expands a PVC. The StorageClass must allow that. */
 export function growClaim(args: GrowClaim, context: ActContext): Promise<StepOutcome> {
   const { name, uid, size } = args;
   const patch = { metadata: { uid }, spec: { resources: { requests: { storage: size } } } };
@@ -157,7 +156,7 @@ export interface SetZone {
 export const setZone = ({ name, uid, annotations }: SetZone, context: ActContext): Promise<StepOutcome> =>
   patchSeen('pod', name, { metadata: { uid, annotations } }, context);
 
-/** Puts these labels on the very object that was seen, and leaves its other ones. */
+/** Sets these labels on the observed object, and keeps its other labels. */
 export async function setLabels(args: SetLabels, context: ActContext): Promise<StepOutcome> {
   const { type, name, uid, labels } = args;
   try {
@@ -170,7 +169,7 @@ export async function setLabels(args: SetLabels, context: ActContext): Promise<S
   }
 }
 
-/** Changes the very object that was seen, whose uid the patch has. */
+/** Patches only the observed object, by the uid in the patch. */
 export async function patchSeen(
   type: SetLabels['type'],
   name: string,
@@ -185,7 +184,7 @@ export async function patchSeen(
   }
 }
 
-/** Deletes the very object that was seen. */
+/** Deletes only the observed object. */
 export async function deleteObject(args: DeleteObject, context: ActContext): Promise<StepOutcome> {
   const { type, name, uid, resourceVersion, force } = args;
   try {

@@ -8,9 +8,9 @@ import { createObject, patchSeen } from './objects.ts';
 export interface SetPassword {
   /** Of the Secret that is made. */
   metadata: ObjectMeta;
-  /** The Secret that has the wanted one; one is made up where there is none. */
+  /** The source Secret. If there is none, a password is generated. */
   from: string | null;
-  /** Members have another one, which never changes. */
+  /** Members get a separate password, which never changes. */
   hasMembers?: true;
 }
 
@@ -24,8 +24,8 @@ export async function createPassword(args: SetPassword, context: ActContext): Pr
 }
 
 /**
- * One step on the way to another password. First members take the next one, too; then it is the one that they and their
- * clients use; then that of before ends. Between two of them all members take what the Secret says.
+ * One stage of a rotation: members also accept the new password, then it becomes current, then the old one is revoked.
+ * All members apply the Secret between stages.
  */
 export async function changePassword(args: SetPassword, context: ActContext): Promise<StepOutcome> {
   const { key, kube, signal } = context;
@@ -56,7 +56,7 @@ export interface KeepPassword {
   ownerReferences: OwnerReference[];
 }
 
-/** Lets the Secret live as long as these: what it opens is on their volumes. */
+/** Retains the Secret as long as these PVCs, whose data it unlocks. */
 export function keepPassword(args: KeepPassword, context: ActContext): Promise<StepOutcome> {
   const { name, ownerReferences } = args;
   return patchSeen('secret', name, { metadata: { ownerReferences } }, context);
@@ -70,7 +70,7 @@ async function wantedOf(
   return entriesOf(await kube.get(resourceTypes.secret, key.namespace, from, signal))['password'];
 }
 
-/** Of 32 characters: a database may take no longer one between its members. */
+/** 32 characters, the limit that a database may impose between members. */
 const randomPassword = (): string => randomBytes(16).toString('hex');
 
 const missing = ({ from }: SetPassword): StepOutcome => ({

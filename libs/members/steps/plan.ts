@@ -13,9 +13,9 @@ import type { SetImage } from './image.ts';
 import type { CreateObject, DeleteObject } from './objects.ts';
 import type { RecordNotes } from './state.ts';
 
-/** Makes the steps of a plan: each names what it does and why, and carries what its precondition needs. Pure. */
+/** Builders for plan steps. Each step carries its reason and the data for its precondition. Pure. */
 
-/** Also on the claims that have them, so that they outlive the resource. */
+/** Also writes the state to PVCs, so that it outlives the resource. */
 export function recordNotes<Stored extends Notes>(
   world: World & { notes: Stored | undefined },
   notes: NoInfer<Stored>,
@@ -34,7 +34,7 @@ export function recordNotes<Stored extends Notes>(
   return { step: 'recordNotes', why, args };
 }
 
-/** Spends a member's number, where that is not recorded yet: before its pod, so that no name is ever used twice. */
+/** Records a member's ordinal before its pod is created, so that no name is reused. */
 export function recordNumber(world: World, number: number): Step[] {
   const { notes } = world;
   if (!notes || notes.lastNumber >= number) return [];
@@ -42,7 +42,7 @@ export function recordNumber(world: World, number: number): Step[] {
   return [recordNotes(world, { ...notes, lastNumber: number }, why)];
 }
 
-/** The step that makes a member's claim; none where it exists or the cluster keeps no data on claims. */
+/** No step if the PVC exists or the cluster uses none. */
 export function createClaim(world: World, number: number): Step[] {
   const { rules, cluster } = world;
   const lastNumber = Math.max(world.notes?.lastNumber ?? 0, number);
@@ -59,7 +59,7 @@ export function createClaim(world: World, number: number): Step[] {
   return [{ step: 'createClaim', subject: claim.metadata.name, why, args }];
 }
 
-/** Steps that make a member's pod, and its claim where the cluster keeps data on claims. */
+/** Creates a member's pod, and its PVC if the cluster uses them. */
 export function createMember(world: World, number: number, start: unknown, why: string): Step[] {
   const { rules, cluster, spec } = world;
   const template = templateFor(world, number);
@@ -72,13 +72,13 @@ export function createMember(world: World, number: number, start: unknown, why: 
   return [...claim, { step: 'createPod', subject: name, why: `pod ${name}: ${why}`, args }];
 }
 
-/** Until the cluster has formed, its members begin with a backup, if it does: each with its share. */
+/** Until a restored cluster has formed, each new member starts from its share of the backup. */
 function beginningOf({ resource: { origin }, notes, rules }: World, number: number) {
   if (rules.isLoaded || !notes || notes.formed || !origin || origin === 'damaged') return undefined;
   return { origin, share: { index: seedNumbers(notes).indexOf(number), of: notes.seeds } };
 }
 
-/** Deletes exactly this pod. `evidence` is for an engine whose step looks for it once more before it deletes. */
+/** Deletes exactly this pod. An engine's step can recheck `evidence` before deleting. */
 export function deletePod({ name, uid }: PodFact, why: string, evidence: object = {}): Step {
   const args: DeleteObject = { type: 'pod', name, uid, ...evidence };
   return { step: 'deletePod', subject: name, why, args };
@@ -89,7 +89,7 @@ export function deleteClaim({ name, uid }: ClaimFact, why: string, evidence: obj
   return { step: 'deleteClaim', subject: name, why, args };
 }
 
-/** Deletes what nobody relies on as it is, e.g. because it was never put anywhere; unless anything of it has changed meanwhile. */
+/** Deletes an unused object, e.g. an unscheduled pod, unless it has changed since it was observed. */
 export function deleteUnused(type: 'pod' | 'claim', fact: PodFact | ClaimFact, why: string): Step {
   const { name, uid, resourceVersion } = fact;
   const args: DeleteObject = { type, name, uid, resourceVersion };
@@ -97,7 +97,7 @@ export function deleteUnused(type: 'pod' | 'claim', fact: PodFact | ClaimFact, w
   return { step, subject: name, why: `${type} ${name}: ${why}`, args };
 }
 
-/** Gives a pod another image, in place, whose process nobody relies on; unless the pod has changed meanwhile. */
+/** Changes the image of a pod that is not in use, unless the pod has changed since it was observed. */
 export function setImage({ template }: World, pod: PodFact, version: string, why: string): Step {
   const { name, uid, resourceVersion } = pod;
   const image = template.imageOf(version);

@@ -3,20 +3,20 @@ import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
 import { seenAnnotation } from '../objects/pvc.ts';
 import { patchSeen } from './objects.ts';
 
-/** The very claim that was seen, if nothing of it has changed since. */
+/** Applies only if the PVC is unchanged since it was observed. */
 export interface TakeClaim {
   name: string;
   uid: string;
   resourceVersion: string;
-  /** Whose it is, and what it says for the time after that. */
+  /** Its owner, and what it must store for after the cluster's deletion. */
   annotations: Record<string, string | null>;
-  /** By which it is found. Somebody may have taken them off. */
+  /** The selector labels, which may have been removed. */
   labels: Record<string, string>;
   /** Without the cluster, or Kubernetes would delete the PVC with it. */
   ownerReferences?: OwnerReference[];
 }
 
-/** Makes it a claim of this cluster, which outlives it. */
+/** Adopts the PVC without making it a dependent of the cluster. */
 export function takeClaim(args: TakeClaim, context: ActContext): Promise<StepOutcome> {
   const { name, ...seen } = args;
   const annotations = { ...seen.annotations, [seenAnnotation]: seen.uid };
@@ -27,13 +27,13 @@ export function takeClaim(args: TakeClaim, context: ActContext): Promise<StepOut
 export interface KeepClaim {
   name: string;
   uid: string;
-  /** As in the label; `null`: for good. */
+  /** The label's value. `null` means indefinitely. */
   until: string | null;
-  /** It belongs to no cluster from then on, not even to one that is deleted. */
+  /** Detaches the PVC from every cluster, including a deleted one. */
   isNobodys?: true;
 }
 
-/** Notes until when the claim stays. */
+/** Sets the PVC's retention time. */
 export function keepClaim(args: KeepClaim, context: ActContext): Promise<StepOutcome> {
   const { name, uid, until, isNobodys } = args;
   const annotations = isNobodys ? { [ownerAnnotation]: null } : {};

@@ -3,7 +3,7 @@ import type { ResourceType } from '../../kube/object.ts';
 import type { ActContext, StepAction, StepOutcome } from '../../reconciler/contract.ts';
 import type { CreateRequest } from '../backup/schedule.ts';
 
-/** Makes a resource of one of these types. Its name is that of the time when it was due, so nobody asks twice. */
+/** Creates a resource named after its due time, so that a request is never duplicated. */
 export const createRequest =
   (types: ResourceType[]): StepAction =>
   async ({ object }: CreateRequest, { kube, signal }: ActContext): Promise<StepOutcome> => {

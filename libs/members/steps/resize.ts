@@ -10,13 +10,13 @@ export interface ResizePod {
   uid: string;
   /** Requests and limits, as in a container. */
   resources: object;
-  /** What the pod then says that it was made with. */
+  /** The pod's updated annotations. */
   notes: { madeFor: string; madeWith: string };
 }
 
 /**
- * Gives a running member other resources without a restart (Kubernetes 1.33 on, "Resize CPU and Memory Resources").
- * Where the API cannot do that, or not for these, that is noted on the pod: to make it again is a decision of its own.
+ * Resizes a pod in place (Kubernetes 1.33+). A refusal is recorded on the pod, because recreating it is a separate
+ * decision.
  */
 export function resizePod(rules: Rules): StepAction {
   return async (args: ResizePod, context: ActContext): Promise<StepOutcome> => {

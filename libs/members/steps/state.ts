@@ -11,15 +11,15 @@ export interface RecordNotes<Notes = unknown> {
   uid: string;
   resourceVersion: string;
   notes: Notes;
-  /** Other annotations that change at the same moment; `null` takes one off. */
+  /** Other annotations to change in the same write. `null` removes one. */
   annotations?: Record<string, string | null>;
-  /** Those that have the notes as well, with all else that they say, in this order. */
+  /** The PVCs that also store the state, in write order. */
   claims?: TakeClaim[];
 }
 
 /**
- * Writes of its status are no change: each pass may lead to one, while the next pass is at work. `metadata.generation` stands for the spec,
- * since a pass may work with the accepted one.
+ * Ignores status writes, which can land during the next reconcile. Compares `metadata.generation` instead of the spec,
+ * because a reconcile may use the accepted spec.
  */
 const withoutStatus = ({ status: _status, spec: _spec, metadata, ...rest }: KubeObject) => {
   const { resourceVersion: _version, managedFields: _fields, ...kept } = metadata;
@@ -27,8 +27,8 @@ const withoutStatus = ({ status: _status, spec: _spec, metadata, ...rest }: Kube
 };
 
 /**
- * Writes the notes on the resource of this kind, unless it has changed since it was read, and then on claims. Only when all have
- * them may be done what they allow.
+ * Writes the state to the resource, unless that changed since it was read, and then to the PVCs. The actions that it
+ * permits must wait for all these writes.
  */
 export function recordNotes(resource: ResourceDefinition): StepAction {
   const type = resourceTypeOf(resource);

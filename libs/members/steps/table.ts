@@ -20,7 +20,7 @@ import { createRequest } from './requests.ts';
 import { resizePod } from './resize.ts';
 import { recordNotes } from './state.ts';
 
-/** The steps on Kubernetes' objects. An engine adds its own, and may put a precondition of its own before one of these. */
+/** The steps on Kubernetes objects. An engine adds its own, and can wrap one of these in a precondition. */
 export const sharedSteps = (rules: Rules): Record<string, StepAction> => ({
   recordNotes: recordNotes(rules.resource),
   applyService: applyObject,

@@ -3,16 +3,16 @@ import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
 import { entriesOf } from '../auth/password.ts';
 import { type AccessChange, passwordVersion } from '../auth/users.ts';
 
-/** How a database is told of its users. Each of these may be told again. */
+/** Manages a database's users. Every method must be idempotent. */
 export interface AccessKeeper {
-  /** Makes the user, or changes its password. `version` is kept with it. */
+  /** Creates the user or changes its password, and stores `version` with it. */
   keepUser(name: string, password: string, version: string): Promise<void>;
-  /** Makes the database, or gives it another owner. */
+  /** Creates the database or changes its owner. */
   keepDatabase(name: string, owner: string): Promise<void>;
   endUser(name: string): Promise<void>;
 }
 
-/** Tells a database what has changed. `secret`: by which versions of passwords are named. */
+/** Applies changed users and databases. `secret` keys the password versions. */
 export async function changeAccess(
   keeper: AccessKeeper,
   { users, databases, ended }: AccessChange,

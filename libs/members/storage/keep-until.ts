@@ -5,14 +5,11 @@ import { deleteClaim } from '../steps/plan.ts';
 import type { KeepClaim } from '../steps/pvcs.ts';
 
 /**
- * A claim that stays for a while although no member needs it: until the time in its label, and then it is deleted. People see it
- * with `kubectl get pvc -L quorate.io/keep-until`, and may write another time there. Pure.
+ * An unused PVC is retained until the time in its label. Users can see that with `kubectl get pvc -L
+ * quorate.io/keep-until`, and change it. Pure.
  */
 
-/**
- * `untilMs`: `null` where only a person ends it. `isNobodys`: it belongs to no cluster from then on, so that none ever takes it for
- * a member's.
- */
+/** `untilMs`: `null` retains it until a user deletes it. `isNobodys` detaches it, so that no cluster adopts it. */
 export function keepClaim(
   { name, uid }: ClaimFact,
   untilMs: number | null,
@@ -25,17 +22,17 @@ export function keepClaim(
   return { step: 'keepClaim', subject: name, why: `claim ${name}: ${stays}: ${why}`, args };
 }
 
-/** It belongs to no cluster any more, and stays for good. */
+/** Detaches the PVC and retains it indefinitely. */
 export function orphanClaim({ name, uid }: ClaimFact, why: string): Step {
   const args: KeepClaim = { name, uid, until: null, isNobodys: true };
   return { step: 'keepClaim', subject: name, why: `claim ${name}: ${why}`, args };
 }
 
-/** Claims that are nobody's and stay for a while, as what a restore has replaced. */
+/** Detached PVCs with a retention time, e.g. those that a restore replaced. */
 const aside = ({ claims }: Pick<Facts, 'claims'>): ClaimFact[] =>
   claims.ok ? claims.value.filter((claim) => claim.ownerUid === null && claim.keepUntilMs != null) : [];
 
-/** The steps for those whose time is over, and when the next one's is. */
+/** Deletes the expired ones, and returns the next expiry. */
 export function endAside(facts: Pick<Facts, 'claims'>, nowMs: number): { steps: Step[]; dueMs: number } {
   const left = aside(facts)
     .filter(({ deleting }) => !deleting)

@@ -13,11 +13,11 @@ import type { TakeClaim } from '../steps/pvcs.ts';
 import type { World } from '../world.ts';
 
 /**
- * Claims outlive their cluster, so that it can be had back. Kubernetes would delete what the resource owns, and the spec and the
- * notes are gone with it. So each claim says itself whose it is and how long it stays, and the first ones have the notes. Pure.
+ * PVCs outlive their cluster, so that it can be recreated. The resource's spec and state are deleted with it, so each
+ * PVC records its owner and retention, and the first few also hold the state. Pure.
  */
 
-/** So many claims have the notes: enough that one is left, and few enough that a change of them is quick. */
+/** Enough copies of the state that one survives, and few enough to update quickly. */
 const mostWithNotes = 7;
 
 const byNumber =
@@ -25,7 +25,7 @@ const byNumber =
   (a: { name: string }, b: { name: string }): number =>
     (memberNumber(cluster, a.name) ?? 0) - (memberNumber(cluster, b.name) ?? 0);
 
-/** Those that have the notes, in the order in which a change of these is written to them. */
+/** The PVCs that hold the state, in write order. */
 export const withNotes = ({ claims, cluster }: Pick<World, 'claims' | 'cluster'>): ClaimFact[] =>
   claims
     .filter(({ deleting }) => !deleting)
@@ -33,8 +33,8 @@ export const withNotes = ({ claims, cluster }: Pick<World, 'claims' | 'cluster'>
     .slice(0, mostWithNotes);
 
 /**
- * The notes that were in force when the cluster was deleted. What a change of them allows is done only when all have it, so the last
- * one tells.
+ * The state at the cluster's deletion. A change takes effect only once all PVCs have it, so the last PVC is
+ * authoritative.
  */
 export function notesOn(cluster: string, claims: ClaimFact[]): Notes | undefined {
   const recorded = claims
@@ -43,7 +43,7 @@ export function notesOn(cluster: string, claims: ClaimFact[]): Notes | undefined
   return recorded.at(-1);
 }
 
-/** Makes it a claim of this cluster, with all that it says for the time after that. */
+/** Adopts the PVC, with the annotations that it needs after the cluster's deletion. */
 export const taken = (
   { rules, cluster, template }: World,
   { name, uid, resourceVersion, group, madeFor, otherOwners }: ClaimFact,
@@ -76,14 +76,14 @@ export function takeClaim(
   return { step: 'takeClaim', subject: claim.name, why: `claim ${claim.name}: ${why}`, args };
 }
 
-/** Steps for claims that do not say all that, or something else: before anything that relies on it is done. */
+/** Repairs missing or wrong PVC annotations. This must precede any step that relies on them. */
 export function mendClaims(world: World): Step[] {
   const { claims, cluster, template, notes } = world;
   const noted = withNotes(world);
   return claims
     .filter(({ deleting }) => !deleting)
     .flatMap((claim) => {
-      // Where the notes on the resource are lost, those on its claims are what is left of them.
+      // If the resource's state is lost, the copies on the PVCs are all that remains.
       const own = notes ? (noted.includes(claim) ? notes : undefined) : notesOn(cluster.name, [claim]);
       const isSame = isDeepStrictEqual(claim.afterDelete, afterDelete(template, own));
       const isMarked = !claim.isRestored && !(claim.isUnseen && hasData(claim) && notes?.formed !== false);
@@ -92,9 +92,9 @@ export function mendClaims(world: World): Step[] {
     });
 }
 
-/** What becomes of the claims of a deleted cluster: all go at once, so that nobody ever finds a part of the data. */
+/** The PVCs of a deleted cluster are deleted together, so that a recreated cluster never finds partial data. */
 export interface Fate {
-  /** `null`: they stay until a person decides. */
+  /** `null` means until a user decides. */
   untilMs: number | null;
   isOver: boolean;
 }
@@ -111,13 +111,13 @@ export function fateOf(cluster: string, claims: ClaimFact[], nowMs: number): Fat
   return { untilMs, isOver: untilMs <= nowMs };
 }
 
-/** What somebody has made unreadable is no reason to delete data at once. */
+/** An unreadable retention is no reason to delete data immediately. */
 const keepMsOf = ({ afterDelete: said }: ClaimFact): number =>
   said ? (durationMs(said.keep) ?? durationMs(defaultKeep) ?? 0) : 0;
 
 const hasData = (claim: ClaimFact): boolean => isKept(claim) && claim.phase === 'Bound';
 
-/** Says for life that a cluster began with data that it found, since whoever applied it may not have expected any. */
+/** Permanently reports that the cluster started from existing data, which the user may not have expected. */
 export function returned({ claims, cluster, rules }: World): Condition[] {
   const found = claims.find((claim) => claim.found !== undefined)?.found;
   if (found === undefined) return [];

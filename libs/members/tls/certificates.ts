@@ -13,8 +13,8 @@ import type { World } from '../world.ts';
 import { isIssuerChanged, issuerRef, issuerSteps, refusedIssuer, whyUnissued } from './issuer.ts';
 
 /**
- * The certificates of a cluster. They are in Secrets, from which members have them as files. Plans know what certificates say of
- * themselves and where they are; keys are read by who makes certificates or speaks to members.
+ * A cluster's certificates are in Secrets that members mount. Plans see only their metadata and location, never the
+ * keys.
  */
 
 /** `spec.tls` of every kind. */
@@ -45,21 +45,21 @@ export const certificateFiles = z.object({
 
 export type CertificateFiles = z.infer<typeof certificateFiles>;
 
-/** How a member speaks TLS, noted on its pod. */
+/** A member's TLS mode, recorded on its pod. */
 export const memberTls = z.object({
-  /** To other members; `isOnly`: it does not listen to those that come without. */
+  /** Peer TLS. `isOnly`: plaintext peers are rejected. */
   members: z.object({ files: certificateFiles, isOnly: z.boolean(), trusts: z.string() }).optional(),
-  /** To clients, which come with a certificate of their own where that `isChecked`. We come with `own`. */
+  /** Client TLS. `isChecked`: clients need a certificate. Quorate connects with `own`. */
   clients: z
     .object({ files: certificateFiles, own: certificateFiles, isChecked: z.boolean(), trusts: z.string() })
     .optional(),
-  /** From when on the certificate is valid that it has read; `undefined` where it reads each new one while it runs. */
+  /** Start of validity of the loaded certificate. `undefined` if the member reloads certificates online. */
   fromMs: z.number().optional(),
 });
 
 export type MemberTls = z.infer<typeof memberTls>;
 
-/** With what clients come to these members, as soon as one of them wants TLS; before the first is made, with what they `begin`. */
+/** The TLS files for clients, once any member requires TLS. Before the first member exists, `begin` applies. */
 export function clientFiles(
   pods: Pick<PodFact, 'name' | 'tls'>[],
   begin: CertificateFiles | undefined,
@@ -69,7 +69,7 @@ export function clientFiles(
     ?.clients?.own;
 }
 
-/** The same for applications, which find it in their Secret. */
+/** As `clientFiles`, for the connection Secret. */
 export function toldFiles(
   pods: Pick<PodFact, 'name' | 'tls'>[],
   begin: CertificateFiles | undefined,
@@ -87,14 +87,14 @@ export function parseMemberTls(text: string | undefined): MemberTls | undefined 
   try {
     return memberTls.safeParse(JSON.parse(text ?? '')).data;
   } catch {
-    // There is none, or somebody has changed it.
+    // The annotation is missing or invalid.
     return undefined;
   }
 }
 
 export const authoritySecretName = (cluster: string): string => `${cluster}-ca`;
 
-/** The certificate that Quorate makes, in the form of cert-manager. */
+/** The certificate that Quorate issues, in cert-manager's Secret layout. */
 export const ownCertificate = (cluster: string): CertificateFiles => ({
   secret: `${cluster}-tls`,
   certificate: 'tls.crt',
@@ -103,8 +103,8 @@ export const ownCertificate = (cluster: string): CertificateFiles => ({
 });
 
 /**
- * Names of all members and services. By that of the headless service, which leads to all members, a member finds that a caller
- * is one; not every Kubernetes tells whose an address is.
+ * The names of all members and Services. A member verifies a peer through the headless Service's name, because not
+ * every Kubernetes cluster has reverse DNS.
  */
 function namesFor({ cluster, template }: World, domain: string): string[] {
   const { name, namespace } = cluster;
@@ -117,7 +117,7 @@ function namesFor({ cluster, template }: World, domain: string): string[] {
 
 const dayMs = 24 * 3_600_000;
 
-/** So long before its end a certificate is told of that nobody has renewed. Some issuers give them for a day. */
+/** How long before expiry an unrenewed certificate is reported. Some issuers' certificates last only a day. */
 const noticeMsOf = ({ fromMs, untilMs }: PeriodFact): number => Math.min(14 * dayMs, (untilMs - fromMs) / 6);
 
 /** When less than a third of its time is left, as cert-manager does. */
@@ -126,7 +126,7 @@ const isDue = ({ fromMs, untilMs }: PeriodFact, nowMs: number): boolean =>
 
 const factsOf = ({ facts }: World) => (facts.certificates?.ok ? facts.certificates.value : undefined);
 
-/** What the certificate says of itself; `null` where there is none, or only that of another issuer than it is to have. */
+/** `null` if there is no certificate, or only one from the wrong issuer. */
 export function certificateIn(
   world: World,
   { secret }: Pick<CertificateFiles, 'secret'>,
@@ -136,15 +136,15 @@ export function certificateIn(
   return factsOf(world)?.found[secret] ?? null;
 }
 
-/** Whether members have the certificate of the cluster, or may return with it: then another issuer would part them. */
+/** Whether members use the certificate or may restart with it. Changing the issuer would then partition them. */
 function isInUse(world: World): boolean {
   const { pods, notes, cluster } = world;
-  // One that nobody has looked for is not gone.
+  // A certificate that was not looked up is not missing.
   const isLeft = factsOf(world)?.found[ownCertificate(cluster.name).secret] !== null;
   return hasOwnCertificate(world) || (pods.length === 0 && notes?.formed === true && isLeft);
 }
 
-/** The step by which the certificate of the cluster is made or renewed, if that is due. */
+/** Issues or renews the cluster's certificate, if that is due. */
 export function certificateSteps(world: World): Step[] {
   const { template, cluster, rules, nowMs } = world;
   const known = factsOf(world);
@@ -152,12 +152,12 @@ export function certificateSteps(world: World): Step[] {
   const { secret } = ownCertificate(cluster.name);
   const names = namesFor(world, template.issuesFor?.domain ?? 'cluster.local');
   const asking = issuerSteps(world, known, { name: secret, names, isUsed: isInUse(world) });
-  // The note of its issuer may be lost. As long as the Certificate is there, cert-manager issues it.
+  // The issuer annotation may be lost. cert-manager is the issuer as long as the Certificate exists.
   const isIssued = typeof known.issuance === 'object' && known.issuance.ownerUid === cluster.uid;
   if (asking || isIssued || !template.issuesFor) return asking ?? [];
   const certificate = known.isForeign ? certificateIn(world, { secret }) : known.found[secret];
-  // Members trust the one that is lost, and would not trust another. When all of them begin anew, they do; and a pod that is made again
-  // waits for its certificate while others still end.
+  // Running members trust only the lost CA. A new one is possible once all restart, and a recreated pod waits for its
+  // certificate while others terminate.
   const running = world.pods.filter(({ hasRun, deleting }) => hasRun && !deleting);
   const isUsed = hasOwnCertificate({ ...world, pods: running });
   if (!known.hasAuthority && isUsed) return [];
@@ -181,35 +181,35 @@ export function certificateSteps(world: World): Step[] {
     renewsAuthority,
   };
   const step = { step: 'issueCertificate', subject: secret, why: `certificate ${secret}: ${why}`, args };
-  // Where none can be made, nothing else may wait for it.
+  // A failure to issue must not block other steps.
   return [{ ...step, independent: true }];
 }
 
-/** All files that members of these pods speak TLS with. */
+/** All TLS files that these pods use. */
 export const filesUsed = (pods: Pick<PodFact, 'tls'>[]): CertificateFiles[] =>
   pods.flatMap(({ tls: has }) =>
     [has?.members?.files, has?.clients?.files, has?.clients?.own].flatMap((files) => files ?? []),
   );
 
-/** Whether members have the certificate that Quorate makes, whatever the spec says by now. */
+/** Whether members use Quorate's certificate, regardless of the current spec. */
 export const hasOwnCertificate = ({ pods, cluster }: Pick<World, 'pods' | 'cluster'>): boolean =>
   filesUsed(pods).some((files) => isDeepStrictEqual(files, ownCertificate(cluster.name)));
 
-/** How members are to speak TLS next, in one of the modes that their database has of it. */
+/** The next of the database's TLS modes. */
 export interface TlsTurn {
   /** 0 is without TLS. */
   mode: number;
   files: CertificateFiles;
-  /** Names the certificate that they read when they start, so that they restart for another. One that is lost makes nobody restart. */
+  /** Identifies the certificate that members load at start, so that a new one restarts them. A lost one does not. */
   trusts: string;
-  /** From when on that is valid. It stays out of the settings: members would restart because their pods do not say it yet. */
+  /** Its start of validity. It is not in the settings, or pods that lack it would restart. */
   fromMs: number | undefined;
   issuesFor: Template['issuesFor'];
 }
 
 const trustsOf = ({ trusts, own }: CertificateFact): string => `${trusts} ${own.fromMs}`;
 
-/** Until when the member of this pod has a valid certificate, where it has not read the newest. All last equally long. */
+/** Expiry of the member's loaded certificate, if that is not the newest. All have the same lifetime. */
 export function outdatedUntilMs(world: World, pod: PodFact): number | undefined {
   const certificate = certificateIn(world, ownCertificate(world.cluster.name));
   const fromMs = pod.tls?.fromMs;
@@ -219,8 +219,8 @@ export function outdatedUntilMs(world: World, pod: PodFact): number | undefined 
 }
 
 /**
- * For members that understand each other if their modes are neighbours: all of them are brought from one to the next, up to the `last`,
- * where TLS is all that they speak, or back. `present`: the modes of those that there are.
+ * For members that interoperate only across adjacent modes. All move one mode at a time, up to `last` (TLS only) or
+ * back. `present`: the current members' modes.
  */
 export function turnTls(world: World, isAsked: boolean, last: number, present: number[]): TlsTurn {
   const { cluster, pods } = world;
@@ -242,16 +242,16 @@ export function turnTls(world: World, isAsked: boolean, last: number, present: n
 
 const dateOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 
-/** What brings another certificate where members trust an authority that is gone. `isValid`: they still speak with the one they have. */
+/** The remedy if members trust a lost CA. `isValid`: their current certificate still works. */
 function wayOut({ cluster, pods }: World, isValid: boolean): string {
   const again = `create secret ${authoritySecretName(cluster.name)} again as it was`;
   if (isValid) return `${again}; or take spec.tls away, wait, and set it again`;
-  // Without a volume, its pod is all that has the data of a member.
+  // Without a PVC, the member's data exists only in its pod.
   if (pods.some(({ claimName }) => claimName === null)) return again;
   return `${again}; or delete all pods of the cluster: they return with their data, and trust another`;
 }
 
-/** Members that should have restarted long ago to read a new certificate, and have one that ends soon. */
+/** Members whose restart for a new certificate is overdue, and whose loaded one expires soon. */
 function outdatedCauses(world: World): Cause[] {
   const { pods, nowMs, template } = world;
   return pods.flatMap((pod): Cause[] => {
@@ -261,7 +261,7 @@ function outdatedCauses(world: World): Cause[] {
     if (untilMs === undefined || untilMs - nowMs >= noticeMs) return [];
     const ends = `${untilMs > nowMs ? 'ends' : 'has ended'} on ${dateOf(untilMs)}`;
     const problem = `its member still has a certificate that ${ends}, and reads the new one when it restarts`;
-    // While Quorate touches nothing, a pod that is deleted does not return.
+    // While reconciliation is paused, a deleted pod is not recreated.
     const action = template.paused
       ? 'set spec.paused to false, so that it can restart'
       : 'mend what keeps other members from being ready, since it restarts when they are; or, where they can spare it, delete its pod';
@@ -271,7 +271,7 @@ function outdatedCauses(world: World): Cause[] {
   });
 }
 
-/** Why an issuer of cert-manager has made no certificate; `undefined` where there is one, or Quorate makes it. */
+/** Why cert-manager has not issued the certificate. `undefined` if it has, or Quorate is the issuer. */
 export function unissuedCause(world: World): Cause | undefined {
   const files = ownCertificate(world.cluster.name);
   const known = factsOf(world);
@@ -280,7 +280,7 @@ export function unissuedCause(world: World): Cause | undefined {
   return why && { reason: 'CertificateMissing', object: files.secret, ...why };
 }
 
-/** Certificates that end soon although they should have been renewed long ago, and those that are gone. */
+/** Certificates that are missing, or overdue for renewal and about to expire. */
 export function certificateCauses(world: World): Cause[] {
   const { template, cluster, resource, nowMs } = world;
   const known = factsOf(world);
@@ -300,7 +300,7 @@ export function certificateCauses(world: World): Cause[] {
     if (unissued?.object === secret) return [unissued];
     const missing = { reason: 'CertificateMissing', object: secret, sinceMs: 0 };
     if (!certificate) {
-      // This pass makes it, and nobody has missed it.
+      // This reconcile issues it, and no member needs it yet.
       if (isOwn(secret) && !hasOwnCertificate(world)) return [];
       const { certificates = 'the spec' } = template.paths;
       const given = `create it, as the page of the database says, or correct ${certificates}`;

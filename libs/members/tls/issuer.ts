@@ -10,8 +10,8 @@ import type { ApplyObject } from '../steps/objects.ts';
 import type { World } from '../world.ts';
 
 /**
- * Certificates that an issuer of cert-manager makes. Quorate asks for one with a Certificate, and cert-manager keeps it in the Secret
- * where that of Quorate's own authority would be. Members trust one issuer alone, so nobody else takes over while they speak TLS.
+ * Certificates from cert-manager. Quorate creates a Certificate, which fills the Secret that Quorate's own CA would.
+ * Members trust one issuer only, so it cannot change while they use TLS.
  */
 
 export const issuerRef = z.object({
@@ -22,14 +22,14 @@ export const issuerRef = z.object({
 
 export type IssuerRef = z.infer<typeof issuerRef>;
 
-/** On a cluster's resource, as JSON: who issues its certificate, where that is not Quorate. */
+/** On a cluster's resource: the issuer as JSON, if it is not Quorate. */
 export const issuerAnnotation = 'quorate.io/issuer';
 
 export function parseIssuer(text: string | undefined): IssuerRef | undefined {
   try {
     return issuerRef.safeParse(JSON.parse(text ?? '')).data;
   } catch {
-    // There is none, or somebody has changed it.
+    // The annotation is missing or invalid.
     return undefined;
   }
 }
@@ -42,7 +42,7 @@ const askedOf = ({ spec }: World): IssuerRef | undefined => spec.tls?.issuerRef;
 export const isIssuerChanged = (world: World): boolean =>
   !isDeepStrictEqual(askedOf(world), world.resource.issuer);
 
-/** Who is to issue it: as long as members have it, whoever does. `undefined`: Quorate itself. */
+/** The current issuer, as long as members use its certificate. `undefined` means Quorate. */
 const issuerOf = (world: World, isUsed: boolean): IssuerRef | undefined =>
   isUsed ? world.resource.issuer : askedOf(world);
 
@@ -60,7 +60,7 @@ function certificateBy(issuer: IssuerRef, world: World, name: string, names: str
       usages: ['server auth', 'client auth'],
       dnsNames: names.filter((each) => !isAddress(each)),
       ipAddresses: names.filter(isAddress),
-      // Servers on Java read keys in no other form.
+      // Java servers read only PKCS#8 keys.
       privateKey: { encoding: 'PKCS8', rotationPolicy: 'Always' },
     },
   };
@@ -72,7 +72,7 @@ const asksFor = ({ shape }: Exclude<IssuanceFact, string>, { spec }: KubeObject)
     isDeepStrictEqual((shape as Record<string, unknown>)[field], value),
   );
 
-/** The steps by which cert-manager comes to issue the certificate of this name, or ceases to; `undefined` where it has no part in it. */
+/** Starts or stops issuance by cert-manager. `undefined` if cert-manager is not involved. */
 export function issuerSteps(
   world: World,
   { issuance = 'absent' }: CertificatesFact,
@@ -101,7 +101,7 @@ export function issuerSteps(
   return [{ step: 'applyCertificate', subject: name, why, args, independent: true }];
 }
 
-/** Why there is no certificate of the issuer that is to make it; `undefined` where Quorate makes it itself. */
+/** Why the issuer has not issued the certificate. `undefined` if Quorate is the issuer. */
 export function whyUnissued(
   world: World,
   { issuance = 'absent', lacksAuthority }: CertificatesFact,
@@ -134,7 +134,7 @@ export function whyUnissued(
   };
 }
 
-/** The spec names another issuer while members speak TLS. */
+/** The spec changes the issuer while members use TLS. */
 export function refusedIssuer(world: World, isUsed: boolean): Omit<Cause, 'object'> | undefined {
   if (!isUsed || !world.spec.tls || !isIssuerChanged(world)) return undefined;
   const [asked, present] = [askedOf(world), world.resource.issuer].map((issuer) =>

@@ -3,8 +3,8 @@ import type { World } from '../world.ts';
 import { type MemberTls, type TlsTurn, turnTls } from './certificates.ts';
 
 /**
- * How members that speak TLS to each other as well come to that while they serve, and cease to. They have four modes of it: without TLS;
- * they hear those that come with it, too; they come to the others with it themselves, and clients are told to; they hear nothing else.
+ * Online TLS migration, in four modes: plaintext only; TLS also accepted; TLS used between members and advertised to
+ * clients; TLS only.
  */
 
 export const onlyTls = 3;
@@ -14,13 +14,13 @@ export const modeOf = ({ members, clients }: MemberTls = {}): number =>
 
 export const modesOf = ({ pods }: Pick<World, 'pods'>): number[] => pods.map(({ tls }) => modeOf(tls));
 
-/** How members speak TLS in such a mode but the first. */
+/** The TLS settings of any mode but the first. */
 export const tlsIn = (mode: number, { files, trusts }: Pick<TlsTurn, 'files' | 'trusts'>): MemberTls => ({
   members: { files, isOnly: mode === onlyTls, trusts },
   ...(mode > 1 && { clients: { files, own: files, isChecked: false, trusts } }),
 });
 
-/** The world, whose members are made to speak TLS as far as they may by now. `present`: the modes that are in use. */
+/** Advances the template's TLS mode as far as is safe now. `present`: the modes in use. */
 export function withTlsMode<Where extends World>(world: Where, present: number[] = modesOf(world)): Where {
   const { spec, template } = world;
   const isAsked = spec.tls !== undefined;
@@ -28,7 +28,7 @@ export function withTlsMode<Where extends World>(world: Where, present: number[]
   const mode = modeInTime(world, turn.mode);
   const { issuesFor } = turn;
   if (mode === 0) return { ...world, template: { ...template, issuesFor } };
-  // On their way back they restart for no other certificate. While none of them is there, nobody looks at the one that they have.
+  // While TLS is being disabled, a new certificate causes no restart. With no pod, the certificate is not read.
   const { files, trusts, fromMs } = isAsked ? turn : { ...turn, trusts: '', fromMs: undefined };
   const tls = tlsIn(mode, { files, trusts });
   const settings = { ...template.settings, 'spec.tls': tls };
@@ -38,7 +38,9 @@ export function withTlsMode<Where extends World>(world: Where, present: number[]
 /** The kubelet may take this long to update the files of a mounted Secret, in milliseconds. */
 const defaultGraceMs = 2 * 60_000;
 
-/** Whether applications have had time to read how they are to connect by now. Until then members take them as before, too. */
+/**
+ * Whether applications have had time to read the new connection details. Until then, members also accept the old way.
+ */
 export function isKnown({ facts: { binding }, spec, pods, nowMs }: World): boolean {
   if (!binding?.ok) return false;
   const { state, hasTls = false, changedAtMs = 0, portChangedAtMs = 0 } = binding.value ?? {};
@@ -46,13 +48,14 @@ export function isKnown({ facts: { binding }, spec, pods, nowMs }: World): boole
   if (nowMs - changedAtMs < graceMs) return false;
   if (pods.length > 0)
     return nowMs - portChangedAtMs >= graceMs && state !== 'outdated' && state !== 'missing';
-  // It is not mended while all members are away, so what it says counts. To wait for nothing would let in clients without TLS.
+  // The Secret is not updated while all members are down, so its content counts. Waiting would admit plaintext
+  // clients.
   return state === 'missing' || state === 'foreign' || hasTls === (spec.tls !== undefined);
 }
 
 /**
- * The next mode, or still the one before: in the first and in the last there are clients that members do not take, so applications have
- * to know before how they are to connect. Whoever returns when nobody is there waits for that, too.
+ * The first and last modes reject some clients, so they wait until applications have the new connection details. A
+ * restart of all members waits too.
  */
 export function modeInTime(world: World, next: number): number {
   const { notes, facts } = world;
@@ -60,7 +63,7 @@ export function modeInTime(world: World, next: number): number {
   const isChoosy = next === 0 || next === onlyTls;
   if (!isChoosy || !notes?.formed || present.includes(next) || isKnown(world)) return next;
   if (next === onlyTls) return onlyTls - 1;
-  // Most clusters never spoke TLS. Of one whose members are away, the Secret for applications tells.
+  // Most clusters never used TLS. If the members are down, the connection Secret tells.
   const { hasTls, changedAtMs } = (facts.binding?.ok && facts.binding.value) || {};
   return present.length > 0 || hasTls || changedAtMs !== undefined ? 1 : 0;
 }

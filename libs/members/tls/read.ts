@@ -13,7 +13,7 @@ import { authoritySecretName, type CertificateFiles, ownCertificate } from './ce
 import { issuerAnnotation } from './issuer.ts';
 
 export interface ReadSecret {
-  /** The entries of a Secret; `undefined` where there is none, or it is about to go with an earlier cluster of this name. */
+  /** A Secret's entries. `undefined` if it is missing, or about to be deleted with an earlier cluster of this name. */
   (name: string): Promise<Record<string, string> | undefined>;
   /** Nothing shows that Quorate has made it for this cluster. */
   isForeign(name: string): Promise<boolean>;
@@ -37,7 +37,7 @@ export function secretReader(rules: Rules, { key, kube, resource, signal }: Obse
   });
 }
 
-/** What these certificates say of themselves, and cert-manager of that of the cluster; `undefined` where neither matters. */
+/** The certificates' metadata and cert-manager's status. `undefined` if neither matters. */
 export async function readCertificates(
   rules: Rules,
   asked: CertificateFiles[],
@@ -69,10 +69,10 @@ export async function readCertificates(
   });
 }
 
-/** It only explains why there is no certificate. What members need does not wait for it. */
+/** This only explains a missing certificate, so a failure must not block the members. */
 const unread = (): IssuanceFact => 'unread';
 
-/** The Certificate of this name, and what has become of the latest request for it: only that says what is wrong with an issuer. */
+/** The Certificate and its latest CertificateRequest. Only the request says what is wrong with an issuer. */
 async function readIssuance(
   rules: Rules,
   name: string,
@@ -80,7 +80,7 @@ async function readIssuance(
 ): Promise<IssuanceFact> {
   const { certificate: type, certificateRequest } = resourceTypes;
   const certificate = await kube.get(type, namespace, name, signal).catch((error: unknown) => {
-    // Of an object that is not there, the API server says so itself.
+    // For a missing object, the API server sends its own status.
     if (isError(error, 'KUBE_REFUSED') && error.fields['status'] === 404) return 'unserved' as const;
     throw error;
   });
@@ -102,7 +102,7 @@ const readyOf = (object: KubeObject): KubeCondition | undefined =>
     ({ type }) => type === 'Ready',
   );
 
-/** `null` where an entry is missing, or is none that servers can read either. */
+/** `null` if an entry is missing or unparsable. */
 function certificateFact(files: CertificateFiles, entries: Record<string, string>): CertificateFact | null {
   const [certificate = '', authority = ''] = [entries[files.certificate], entries[files.authority]];
   if (!entries[files.key]) return null;
