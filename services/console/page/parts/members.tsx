@@ -101,26 +101,28 @@ export function Members({ members, ask }: { members: readonly Member[]; ask(obje
       return { id: member.name, type: 'member', position: { x, y }, ...card, measured: card, handles, data };
     }),
   ];
-  const edges = places.flatMap(({ member: { name, follows, lag }, isListed }): Edge[] => {
-    if (follows === undefined || !members.some((other) => other.name === follows)) return [];
-    const handle = isListed ? 'side' : 'top';
-    const isLate = lag === 'behind' || lag === 'cut off';
-    const colour = isLate ? 'var(--warning)' : 'var(--line)';
-    return [
-      {
-        id: name,
-        source: follows,
-        target: name,
-        sourceHandle: handle,
-        targetHandle: handle,
-        type: 'smoothstep',
-        pathOptions: { offset: 10, borderRadius: 8 },
-        ariaLabel: `${name} follows ${follows}`,
-        markerEnd: { type: MarkerType.ArrowClosed, color: colour, width: 14, height: 14 },
-        style: { stroke: colour, strokeWidth: 1.5, ...(isLate && { strokeDasharray: '4 4' }) },
-      },
-    ];
-  });
+  const edges = places.flatMap(
+    ({ member: { name, follows, lag }, isListed }): (Edge & { pathOptions: object })[] => {
+      if (follows === undefined || !members.some((other) => other.name === follows)) return [];
+      const handle = isListed ? 'side' : 'top';
+      const isLate = lag === 'behind' || lag === 'cut off';
+      const colour = isLate ? 'var(--warning)' : 'var(--line)';
+      return [
+        {
+          id: name,
+          source: follows,
+          target: name,
+          sourceHandle: handle,
+          targetHandle: handle,
+          type: 'smoothstep',
+          pathOptions: { offset: 10, borderRadius: 8 },
+          ariaLabel: `${name} follows ${follows}`,
+          markerEnd: { type: MarkerType.ArrowClosed, color: colour, width: 14, height: 14 },
+          style: { stroke: colour, strokeWidth: 1.5, ...(isLate && { strokeDasharray: '4 4' }) },
+        },
+      ];
+    },
+  );
   return (
     <div ref={ref} className="members" style={members.length > 0 ? { height } : {}}>
       {members.length === 0 && <Quiet>There are no members.</Quiet>}
