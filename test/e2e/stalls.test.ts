@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { engineOf } from '../../libs/engines/index.ts';
 import { createRandom } from '../support/random.ts';
@@ -20,7 +20,6 @@ const stallMs = 2000;
 
 const seen = await openStage();
 const clusters = chosenLives(['postgres', 'redis']).map(([name, life]) => living(seen, name, inGate(life)));
-after(() => Promise.all(clusters.map(({ remove }) => remove())));
 
 /** All members that a reconcile has seen as a primary, from the decision record of this index on. */
 function primariesOf({ name, life }: Living, from: number): string[] {
@@ -58,4 +57,5 @@ test('a primary that stalls for 2 s stays the primary', { timeout: (Number(MINUT
     spawn(process.execPath, ['-e', 'for (;;);'], { signal }).on('error', () => undefined);
   const untilMs = Date.now() + Number(MINUTES) * 60_000;
   await Promise.all(clusters.map((cluster) => stall(cluster, untilMs)));
+  await Promise.all(clusters.map(({ remove }) => remove()));
 });
