@@ -130,7 +130,9 @@ story('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
     const before = await contentOf(pods()[0]);
     const copy = await restoreCopy(cluster);
     await copy.verify();
-    assert.deepEqual(await contentOf(watched.pods(copy.name)[0]), before);
+    // A request is dropped while its stream elects a leader.
+    const answers = () => contentOf(watched.pods(copy.name)[0]).catch(() => undefined);
+    assert.deepEqual(await until('its streams answer', answers), before);
     await stage.kubectl('delete', cluster.kind, copy.name, '--wait=false');
   });
 
