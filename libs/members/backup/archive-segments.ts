@@ -4,19 +4,19 @@ import type { Manifest } from './manifest.ts';
 import { timeInName, timeName } from './time-name.ts';
 
 /**
- * How the log of a cluster is kept, beside its backups: in pieces of its files, each an object that never changes. What has to be
- * known of a piece is in its name, so a list of names tells to which moments one can go back. Pure.
+ * The log archive is stored next to the backups, as immutable segments. A segment's name holds all its metadata, so a
+ * listing shows which times are recoverable. Pure.
  */
 
-/** The folder of it, in that of all backups of a cluster. */
+/** The archive's directory within a cluster's backup directory. */
 export const logFolder = 'log';
 
 export interface LogPiece {
-  /** The folder of all that follow each other without a gap. Its name begins with the time when that began. */
+  /** The directory of one gapless run of segments. Its name starts with the run's start time. */
   stretch: string;
-  /** Counts the pieces of the stretch. */
+  /** Sequence number within the run. */
   number: number;
-  /** What was confirmed to clients by then is in this piece or before, in milliseconds since 1970. */
+  /** Writes acknowledged by this time, in Unix milliseconds, are in this segment or an earlier one. */
   untilMs: number;
   file: string;
   offset: number;
@@ -32,7 +32,7 @@ const pattern = /^(.+)\/(\d{9})_\d{8}T\d{6}_([^/]+)_(\d+)_(\d+)_([0-9a-f]{64})$/
 /** A later format is archived in a folder `format-N`. The names above are format 1. */
 const laterFormat = /(?:^|\/)format-(\d+)\//;
 
-/** Those that have such a name, in their order. Where two pods have kept the same for a moment, both count. Throws FORMAT_NEWER. */
+/** Parses and sorts segment names. Duplicates from two briefly overlapping pods both count. Throws FORMAT_NEWER. */
 export const piecesIn = (names: readonly string[]): LogPiece[] =>
   names
     .flatMap((name): LogPiece[] => {
@@ -47,8 +47,8 @@ export const piecesIn = (names: readonly string[]): LogPiece[] =>
 type Begun = Pick<Manifest, 'takenAt' | 'logFile'>;
 
 /**
- * All that was written since this backup began, without a gap, from the beginning of a file on. Where nothing was kept of its own file, the
- * one before has that, too.
+ * The gapless log since this backup started, from the beginning of a file. If nothing of the backup's own log file was
+ * archived, it starts at the previous file.
  */
 export function piecesSince({ takenAt, logFile }: Begun, pieces: readonly LogPiece[]): LogPiece[] {
   const stretch = pieces.findLast((piece) => timeInName(piece.stretch) <= Date.parse(takenAt))?.stretch;
@@ -56,7 +56,7 @@ export function piecesSince({ takenAt, logFile }: Begun, pieces: readonly LogPie
   const begun = own.findLast(({ file }) => logFile !== undefined && file <= logFile);
   if (!begun) return [];
   let first = own.findIndex(({ file }) => file === begun.file);
-  // Of a file that is needed, its beginning is, too. Some of it may have been kept twice.
+  // A needed file is needed from its beginning. Parts may have been archived twice.
   for (let before = -1; before !== first; ) {
     before = first;
     const files = new Set(own.slice(first).map(({ file }) => file));
@@ -67,7 +67,10 @@ export function piecesSince({ takenAt, logFile }: Begun, pieces: readonly LogPie
   return gap === -1 ? found : found.slice(0, gap);
 }
 
-/** Those that bring the backup to the moment. Throws LOG_MISSING where they are not there, or where it has begun or ended later. */
+/**
+ * The segments needed for PITR to this time. Throws LOG_MISSING if they are missing, or if the backup started or ended
+ * later.
+ */
 export function piecesUntil(
   atMs: number,
   backup: Begun & Pick<Manifest, 'endedAt'>,
@@ -87,7 +90,7 @@ export function piecesUntil(
   throw new QuorateError('LOG_MISSING', `${moment} was asked for, and ${kept}`);
 }
 
-/** Those that nobody needs who restores this backup or a later one. */
+/** The segments that neither this backup nor a later one needs. */
 export function piecesBefore(backup: Begun, pieces: readonly LogPiece[]): LogPiece[] {
   const [first] = piecesSince(backup, pieces);
   return first ? pieces.slice(0, pieces.indexOf(first)) : [];

@@ -12,16 +12,13 @@ import { jobPod } from './pod.ts';
 import { isoSeconds } from './time-name.ts';
 
 /**
- * A pod of the cluster's own keeps its log, where the spec asks for that: so a Restore can go back to any moment. The pod sees to all
- * that by itself. Here it is made, and its words are told. Pure.
+ * If the spec enables it, a dedicated pod archives the cluster's log for PITR. This file creates that pod and reports
+ * its status. Pure.
  */
 
 export const logPodName = (cluster: string): string => `${cluster}-log`;
 
-/**
- * What is written by a cluster that began with another backup belongs to another life, and its log is not that of before. Nor does one go
- * on that another key opens: a Restore has only that of its backup.
- */
+/** A restore starts a new log history. So does a new encryption key, because a Restore has only its backup's key. */
 function lifeOf({ resource: { origin }, template: { backup } }: World): string {
   const begun = origin && origin !== 'damaged' ? origin.restore.slice(0, 8) : 'first';
   return backup?.encryption ? `${begun}${digest(backup.encryption).slice(0, 8)}` : begun;
@@ -30,7 +27,7 @@ function lifeOf({ resource: { origin }, template: { backup } }: World): string {
 function logPod(world: World, image: string): KubeObject | undefined {
   const { rules, cluster, template, notes, resource, pods } = world;
   const { backup, roles: [leading = 'client'] = [], pod } = template;
-  // While another backup replaces what it has, nobody must take the new log for the old one.
+  // During an in-place restore, the new log must not be mistaken for the old one.
   if (!backup?.continuous || !notes?.formed || resource.replacement) return undefined;
   const { name, namespace, uid } = cluster;
   const tls = clientFiles(pods, template.tls?.clients?.own);
@@ -62,11 +59,11 @@ function logPod(world: World, image: string): KubeObject | undefined {
   return { ...made, metadata: { ...made.metadata, annotations } };
 }
 
-/** The pod that is there. One of its name that belongs to somebody else is left alone. */
+/** The archiver pod. A pod of that name with another owner is ignored. */
 export const keeperOf = ({ facts, cluster }: World) =>
   facts.log?.ok && facts.log.value.pod?.ownerUid === cluster.uid ? facts.log.value.pod : undefined;
 
-/** Makes the pod where it is missing, and takes away one that is not as it should be. */
+/** Creates a missing archiver pod, and deletes an outdated one. */
 export function logSteps(world: World): Step[] {
   const { log } = world.facts;
   if (!log?.ok) return [];
@@ -88,11 +85,11 @@ export function logSteps(world: World): Step[] {
   return [{ step: 'deletePod', subject: name, why, args, independent: true }];
 }
 
-/** Since when nothing is missing in what is kept: a backup from after that leads to any moment. */
+/** Start of the gapless archive. Any later backup supports PITR. */
 export const logSinceMs = ({ facts, template }: World): number | undefined =>
   template.backup?.continuous && facts.log?.ok ? facts.log.value.said?.sinceMs : undefined;
 
-/** Whether one can go back to any moment, and to which. */
+/** Whether PITR is possible, and for which period. */
 export function continuouslyKept(world: World): Condition[] {
   const { facts, template, resource } = world;
   if (!template.backup?.continuous || !facts.log?.ok) return [];

@@ -1,11 +1,11 @@
 import type { Copy, Counts } from '../../reconciler/backup.ts';
 
-/** What there is, by the database's own word for it, each by a name that no other one gets. */
+/** Unique object names, by the database's own term for them. */
 export type Names = Record<string, string[]>;
 
 /**
- * Counts what was there before a copy was made and is there after it: so much is in it, whatever came and went meanwhile. A failure is
- * told to who asks for the counts.
+ * Counts the objects that exist both before and after a backup, which it therefore must contain. A failure surfaces
+ * when the counts are requested.
  */
 export async function countLasting(
   list: () => Promise<Names>,

@@ -8,51 +8,50 @@ import type { BackupNotes } from './state.ts';
 export interface BackupFacts {
   namespace: string;
   name: string;
-  /** `null`: it is gone. */
+  /** `null` if the resource no longer exists. */
   resource: { uid: string; resourceVersion: string; notes: BackupNotes | null } | null;
-  /** The kinds of cluster of which backups can be made. */
+  /** The cluster kinds that support backups. */
   kinds: string[];
-  /** `null`: there is none. */
+  /** `null` if the cluster does not exist. */
   cluster: Answer<ClusterFact | null>;
-  /** Those of all attempts that are left. */
+  /** The remaining pods of all attempts. */
   pods: Answer<BackupPodFact[]>;
-  /** What the pod says that runs; `null` where it does not say anything. */
+  /** `null` if the pod reports nothing. */
   progress: Progress | null;
-  /** The folders of backups that are to be restored; absent where none of them is in danger. */
+  /** Directories of backups awaiting restore. Absent if retention threatens none. */
   needed?: string[];
-  /** That of Quorate itself. */
+  /** Quorate's own image. */
   image: string;
 }
 
-/** The pod that keeps the log of a cluster, see continuous.ts. */
+/** The log archiver pod, see archiving.ts. */
 export interface LogFact {
   pod: (BackupPodFact & { madeFor: string | null; ownerUid: string | null }) | null;
-  /** `null` where it does not say anything. */
+  /** `null` if the pod reports nothing. */
   said: LogProgress | null;
-  /** That of Quorate itself. */
+  /** Quorate's own image. */
   image: string;
 }
 
-/** A pod that brings a backup into a new cluster, and how far it says that it is. */
+/** A pod that runs a logical restore, and its progress. */
 export type LoaderFact = BackupPodFact & { progress?: FillProgress };
 
 export interface ClusterFact {
   engine: string;
   kind: string;
   name: string;
-  /** Empty where it is no resource of this Kubernetes, but only known by its hosts. */
+  /** Empty for an external cluster known only by its hosts. */
   uid: string;
-  /** Where its spec says that its backups are kept. */
+  /** The backup destination in its spec. */
   place: BackupPlace | null;
-  /** Its spec says that nothing of it is to be touched. */
+  /** Its reconciliation is paused. */
   isPaused?: true;
   /** The names of its members that are ready. */
   hosts: string[];
-  /** With what clients come to them, where they speak TLS. */
+  /** The client TLS files, if the members use TLS. */
   tls?: CertificateFiles;
-  /** What has to be brought from the image of a member to copy it. */
+  /** The binary that the backup needs from a member's image. */
   program?: BroughtProgram;
-  /** With what the images of its members are pulled. */
   imagePullSecrets?: object[];
 }
 
@@ -73,11 +72,11 @@ export interface BackupPodFact {
   ip: string | null;
   endedAtMs: number | null;
   taken: Taken | null;
-  /** It has read a whole backup, and says so. */
+  /** It has verified a whole backup. */
   isVerified: boolean;
-  /** It has read all that a cluster has: so much. */
+  /** The counts from reading all of a cluster's data. */
   counts?: Counts;
   failed: Failed | null;
-  /** What keeps it from running, in the words of Kubernetes. */
+  /** Why it is not running, as Kubernetes reports it. */
   trouble: string | null;
 }

@@ -7,7 +7,7 @@ import { dataRead, failed, taken, verified } from './job.ts';
 import { ownContainer } from './pod.ts';
 import { readAs } from './state.ts';
 
-/** Reads how the pod of a backup, a restore or a drill is. */
+/** Reads the state of a backup, restore or drill pod. */
 
 interface PodStatus {
   phase?: string;

@@ -3,14 +3,14 @@ import { storePlace } from '../../store/place.ts';
 import { certificateFiles } from '../tls/certificates.ts';
 
 /**
- * What the pod of a backup is asked to do, and what it says when it has ended. Both are read by people, too, and neither
- * holds a secret: those are mounted as files.
+ * The input and result of a backup pod. Both are visible to users, so they hold no secrets. Those are mounted as
+ * files.
  */
 
 /** The variable of the pod that holds the job. */
 export const jobVariable = 'QUORATE_JOB';
 
-/** Where the pod finds its Secrets, each as a folder, and the claim that keeps backups. */
+/** Mount paths of the Secrets and the backup PVC. */
 export const folders = {
   credentials: '/etc/quorate/credentials',
   encryption: '/etc/quorate/encryption',
@@ -23,10 +23,9 @@ export const folders = {
 /** The entry of the Secret for encryption that holds the key. */
 export const encryptionKey = 'key';
 
-/** The port on which a pod tells how far it is. */
 export const progressPort = 8080;
 
-/** Not `m`: whoever means months would lose all backups but those of the last minute. */
+/** `m` is rejected: a user who means months would lose all backups older than a minute. */
 const error = 'must be a number of backups, or a length of time in h, d or w, e.g. 7 or 30d';
 
 export const keepSchema = z.union(
@@ -34,15 +33,15 @@ export const keepSchema = z.union(
   { error },
 );
 
-/** Where one backup is. */
+/** The location of one backup. */
 export const backupSource = z.object({
   to: storePlace,
-  /** Its own. */
+  /** This backup's own directory. */
   folder: z.string(),
   isEncrypted: z.boolean(),
-  /** It has no manifest, and `folder` is no folder but its one file, as the own tools of this engine's database write and read it. */
+  /** Set if `folder` is a single file without a manifest, in the format of this engine's native tools. */
   fileOf: z.string().optional(),
-  /** The moment to which what was written since then brings it, as ISO 8601 has it. */
+  /** The PITR target time, in ISO 8601. */
   at: z.string().optional(),
 });
 
@@ -51,67 +50,67 @@ export type BackupSource = z.infer<typeof backupSource>;
 export const takeJob = backupSource.extend({
   engine: z.string(),
   cluster: z.object({ kind: z.string(), namespace: z.string(), name: z.string(), uid: z.string() }),
-  /** The members that serve, by their names. */
+  /** Names of the available members. */
   hosts: z.array(z.string()).min(1),
-  /** It is the only one that is asked, and need not reach others. */
+  /** Only this member is queried, and it needs no quorum. */
   isAlone: z.literal(true).optional(),
-  /** With what to come to them, where they speak TLS: names of files. */
+  /** File names of the client TLS credentials. */
   tls: certificateFiles.optional(),
   keep: keepSchema.optional(),
-  /** Where `keep` is a number, it does not count. */
+  /** Excluded from a numeric `keep`. */
   extra: z.boolean().optional(),
-  /** The folders of older ones that stay all the same, as somebody is waiting to restore them. */
+  /** Directories of older backups to retain, because a restore is waiting for them. */
   spared: z.array(z.string()).optional(),
-  /** Of files: each has its revision and time behind the name, so that none replaces another. */
+  /** Appends revision and time to the file name, so that no file overwrites another. */
   isDated: z.literal(true).optional(),
   timeoutSeconds: z.number().optional(),
-  /** Only these are copied, see `databases` of `Copying`. */
+  /** Backs up only these databases, see `Copying.databases`. */
   databases: z.array(z.string()).optional(),
 });
 
 export type TakeJob = z.infer<typeof takeJob>;
 
-/** Of a pod that only reads a backup, to see that it is whole. */
+/** Reads a backup only to verify it. */
 export const verifyJob = backupSource.extend({
-  /** How much room each member has that is to begin with it. */
+  /** Disk space of each member that will restore it. */
   roomBytes: z.number().optional(),
 });
 
 export type VerifyJob = z.infer<typeof verifyJob>;
 
-/** Of a pod that reads a backup of some databases, and loads it into a cluster that runs if it is whole. */
+/** Verifies a backup of selected databases, then loads it into a running cluster. */
 export const loadJob = verifyJob.extend({
-  /** The host leads to the member where clients write. */
+  /** `host` is the primary. */
   into: z.object({ engine: z.string(), host: z.string() }),
-  /** A pod may wait for weeks for its start. After this it loads nothing, in milliseconds since 1970. */
+  /** A pod can stay Pending for weeks. It loads nothing after this time, in Unix milliseconds. */
   notAfterMs: z.number(),
 });
 
 export type LoadJob = z.infer<typeof loadJob>;
 
-/** Of a pod that reads all that the members of a cluster have, and keeps nothing of it. */
+/** Reads and discards all data of a cluster. */
 export const readJob = takeJob.pick({ engine: true, hosts: true, tls: true });
 
 export type ReadJob = z.infer<typeof readJob>;
 
-/** Of a pod that brings a backup into a new cluster whose members serve. */
+/** A logical restore into a new cluster whose members are available. */
 export const fillJob = backupSource.extend(readJob.shape);
 
 export type FillJob = z.infer<typeof fillJob>;
 
-/** Of a pod that keeps what is written to a cluster, for as long as that lives. */
+/** Archives a cluster's log for the cluster's lifetime. */
 export const logJob = takeJob
   .pick({ to: true, isEncrypted: true, engine: true, cluster: true, tls: true })
   .extend({
-    /** Leads to the member where clients write. */
+    /** The primary. */
     host: z.string(),
-    /** Another one where the cluster has begun with other data: what is written then does not go on where this ended. */
+    /** Changes when the cluster restarts from other data, whose log does not continue the old one. */
     life: z.string(),
   });
 
 export type LogJob = z.infer<typeof logJob>;
 
-/** The files of a backup are dealt out in their order over so many members, of which this one is number `index`, from 0. */
+/** A backup's files are distributed in order over the members. `index` is this member's, from 0. */
 const share = z.object({ index: z.number().int().min(0), of: z.number().int().min(1) });
 
 export type Share = z.infer<typeof share>;
@@ -121,7 +120,7 @@ export const shareOf = <Part>(parts: Part[], { index, of }: Share): Part[] =>
 
 export const fetchJob = backupSource.extend({
   engine: z.string(),
-  /** The data folder of the member that begins with it. */
+  /** The data directory of the member being restored. */
   dataFolder: z.string(),
   share,
 });
@@ -131,7 +130,7 @@ export type FetchJob = z.infer<typeof fetchJob>;
 /** See `Copy`. */
 export const counts = z.record(z.string(), z.number());
 
-/** The last words of a pod that has made a backup. */
+/** The termination message of a successful backup. */
 export const taken = z.object({
   sizeBytes: z.number(),
   version: z.string(),
@@ -139,21 +138,21 @@ export const taken = z.object({
   revision: z.string().optional(),
   from: z.string(),
   counts: counts.optional(),
-  /** The folders of older ones that were deleted. */
+  /** Directories of the older backups that were deleted. */
   deleted: z.array(z.string()),
-  /** Why others are still there that should be gone. */
+  /** Why expired backups could not be deleted. */
   trouble: z.string().optional(),
 });
 
 export type Taken = z.infer<typeof taken>;
 
-/** The last words of a pod that has read a whole backup. One that was ended before is silent, whatever its exit code. */
+/** The termination message of a completed verification. An interrupted pod writes none, whatever its exit code. */
 export const verified = z.object({ isWhole: z.literal(true) });
 
-/** The last words of a pod that has read all that a cluster has. */
+/** The termination message after reading all of a cluster's data. */
 export const dataRead = z.object({ counts });
 
-/** The last words of a pod that has failed. */
+/** The termination message of a failed pod. */
 export const failed = z.object({ code: z.string(), message: z.string(), retryable: z.boolean() });
 
 export type Failed = z.infer<typeof failed>;
@@ -163,21 +162,21 @@ export const progress = z.object({ doneBytes: z.number(), expectedBytes: z.numbe
 
 export type Progress = z.infer<typeof progress>;
 
-/** What a pod says that brings a backup into a new cluster. It reads all to check it, sends it, and waits for what members make of it. */
+/** Progress of a logical restore: it verifies the backup, sends it, and waits for the members to process it. */
 export const fillProgress = z.object({
   stage: z.enum(['checking', 'sending', 'finishing']),
-  /** Of that stage, in whole numbers: each change of it is written to a status. */
+  /** Progress within the stage. An integer, because every change causes a status update. */
   percent: z.number(),
   sizeBytes: z.number(),
 });
 
 export type FillProgress = z.infer<typeof fillProgress>;
 
-/** What a pod says that keeps what is written. */
+/** The archiver's progress. */
 export const logProgress = z.object({
-  /** Since when nothing is missing. */
+  /** Start of the gapless archive. */
   sinceMs: z.number().optional(),
-  /** Until when, where it has fallen behind. */
+  /** End of the archive, if it lags. */
   untilMs: z.number().optional(),
   trouble: z.string().optional(),
 });
@@ -185,8 +184,7 @@ export const logProgress = z.object({
 export type LogProgress = z.infer<typeof logProgress>;
 
 /**
- * The folder of all backups of one cluster. One of the same name that comes later has another uid, and so another folder:
- * nobody deletes the backups of a cluster that is gone.
+ * The directory of a cluster's backups. It includes the uid, so a later cluster of the same name never deletes them.
  */
 export const clusterFolder = ({ kind, namespace, name, uid }: TakeJob['cluster']): string =>
   [kind.toLowerCase(), namespace, name, uid].join('/');

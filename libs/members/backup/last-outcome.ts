@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 /**
- * On a cluster's resource, as JSON: how the latest of each ended. Written by the backup or the restore itself, and read by the
- * cluster's own passes.
+ * On a cluster's resource: the latest backup and drill results, as JSON. The Backup or Restore writes them, and the
+ * cluster's reconciles read them.
  */
 export const lastAnnotations = {
   backup: 'quorate.io/last-backup',
@@ -13,19 +13,19 @@ const end = z.object({
   name: z.string(),
   at: z.string(),
   message: z.string(),
-  /** Of a drill that has succeeded: how long it took until the restored cluster served. */
+  /** For a successful drill: time until the restored cluster was available. */
   servedSeconds: z.number().optional(),
 });
 
 const outcome = end.extend({
   isComplete: z.boolean(),
-  /** The last that was complete, where this one is not. */
+  /** The last successful one, if this one failed. */
   lastComplete: end.optional(),
 });
 
 export type Outcome = z.infer<typeof outcome>;
 
-/** The outcome with what there is to fall back on, of which the one before knows. */
+/** Carries over the last success from the previous outcome. */
 export function following(before: Outcome | undefined, last: Outcome): Outcome {
   if (last.isComplete || !before) return last;
   const { isComplete, lastComplete, ...own } = before;
@@ -33,7 +33,7 @@ export function following(before: Outcome | undefined, last: Outcome): Outcome {
   return known ? { ...last, lastComplete: known } : last;
 }
 
-/** `undefined` where there is none, or somebody has changed the note: nothing depends on it. */
+/** `undefined` if the annotation is missing or invalid. Nothing depends on it. */
 export function parseOutcome(text: string | undefined): Outcome | undefined {
   try {
     return outcome.safeParse(JSON.parse(text ?? '')).data;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { counts, keepSchema } from './job.ts';
 
-/** What a backup consists of. Written last, so that a folder without it is none. */
+/** Lists a backup's files. It is written last, so a directory without it is not a backup. */
 export const manifestName = 'manifest.json';
 
 export const manifest = z.object({
@@ -10,7 +10,7 @@ export const manifest = z.object({
   /** The version of the database. */
   version: z.string(),
   takenAt: z.string(),
-  /** When all was copied. What is written until then makes it whole, so it leads to no moment before. */
+  /** When the backup finished. It is consistent only from then on, so PITR cannot target an earlier time. */
   endedAt: z.string(),
   parts: z.array(
     z.object({

@@ -12,7 +12,7 @@ import type { BackupPodFact, LoaderFact, LogFact } from './facts.ts';
 import { type FillProgress, fillProgress, type LogProgress, logProgress, progressPort } from './job.ts';
 import { readJobPod } from './job-pod.ts';
 
-/** How long a pod may take to say how far it is, in milliseconds. */
+/** Timeout for a pod's progress report. */
 const answerTimeoutMs = 1000;
 
 /** The pods that do this resource's work. */
@@ -27,12 +27,12 @@ export async function jobPodsOf(context: ObserveContext): Promise<BackupPodFact[
   return facts.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Asks a pod that brings a backup in how far it is. */
+/** Queries a loader pod's progress. */
 export type AskLoader = (ip: string, signal: AbortSignal) => Promise<FillProgress | null>;
 
 export const askLoader: AskLoader = (ip, signal) => askPod(ip, fillProgress, signal);
 
-/** The pods that bring a backup into this cluster, if it begins with one. Without `ask` they are asked nothing, as in simulated worlds. */
+/** The loader pods of a cluster being restored. Without `ask`, as in simulations, they are not queried. */
 export const observeLoaders =
   (ask?: AskLoader) =>
   async ({ resource }: Pick<Facts, 'resource'>, context: ObserveContext): Promise<Pick<Facts, 'loaders'>> => {
@@ -45,12 +45,12 @@ export const observeLoaders =
     return { loaders: await answer(async () => Promise.all((await pods()).map(asked))) };
   };
 
-/** Asks the pod that keeps a log how it is. */
+/** Queries the archiver pod's progress. */
 export type AskLog = (ip: string, signal: AbortSignal) => Promise<LogProgress | null>;
 
 export const askLog: AskLog = (ip, signal) => askPod(ip, logProgress, signal);
 
-/** What keeps the log of this cluster. */
+/** Observes the cluster's log archiver. */
 export const observeLog = (ask: AskLog | undefined, context: ObserveContext): Promise<Answer<LogFact>> =>
   answer(async () => {
     const { key, kube, signal } = context;
@@ -77,7 +77,7 @@ export async function askPod<Said>(
     const reply = await fetch(`http://${addressOf(ip, progressPort)}/`, { signal: patience });
     return schema.safeParse(await reply.json()).data ?? null;
   } catch {
-    // It has just begun, or just ended: nobody depends on this.
+    // The pod has just started or stopped. Progress is optional.
     return null;
   }
 }

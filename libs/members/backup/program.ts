@@ -7,16 +7,15 @@ import { finished, type Readable } from 'node:stream';
 import { QuorateError } from '../../errors/catalogue.ts';
 import { folders } from './job.ts';
 
-/** What a program is told here is in no list of processes. */
+/** Settings go into a file, to keep them out of the process list. */
 export const settingsFile = join(folders.program, 'settings');
 
-/** So much of what it complains about is told, in characters. */
+/** Maximum characters of error output to report. */
 const mostWords = 1000;
 
 /**
- * What a program writes that was brought from the database's own image. Its own loader starts it, with its own libraries: those
- * of our image may be too old for it. `settings` are in their file while it runs. It throws where the program fails,
- * or its `input` does.
+ * Streams the output of a binary copied from the database's image. It runs with its own loader and libraries, because
+ * ours may be too old. The `settings` file exists while it runs. Throws if the binary or its `input` fails.
  */
 export async function* outputOf(
   program: string,
@@ -29,14 +28,14 @@ export async function* outputOf(
   const path = join(folder, basename(program));
   if (!existsSync(path))
     throw new QuorateError('CONFIG_INVALID', `the image of the members has no ${program}, or it is a script`);
-  // One that is linked statically has none.
+  // A statically linked binary has no loader.
   const loader = readdirSync(folder).find((name) => /^ld-.*\.so/.test(name));
   const own = loader ? ['--library-path', folder, path] : [];
   await writeFile(settingsFile, settings, { mode: 0o600 });
   const running = spawn(loader ? join(folder, loader) : path, [...own, ...args], { signal });
-  // One that ends before it has read all says why by itself.
+  // A program that exits before reading all input reports its own error.
   running.stdin.on('error', () => undefined);
-  // It must not take a part of its input for all of it.
+  // It must not mistake truncated input for complete input.
   if (input) finished(input, (error) => error && running.kill('SIGKILL'));
   if (input) input.pipe(running.stdin);
   else running.stdin.end();

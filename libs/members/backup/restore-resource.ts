@@ -116,7 +116,7 @@ export interface Asking {
   resource: ResourceDefinition;
 }
 
-/** What a Restore makes goes with it. */
+/** Objects that a Restore creates are deleted with it. */
 export function ownerOf(
   { name, uid }: { name: string; uid: string },
   { group, version, kind }: ResourceDefinition = restoreResource,
@@ -124,5 +124,5 @@ export function ownerOf(
   return { apiVersion: `${group}/${version}`, kind, name, uid, controller: true, blockOwnerDeletion: false };
 }
 
-/** For so long a backup may take to become a cluster and to be read there, in milliseconds, before it counts as one that cannot be restored. */
+/** A drill fails if restoring and reading the backup takes longer. */
 export const drillTimeoutMs = 12 * 3_600_000;

@@ -13,12 +13,8 @@ import type { Outcome } from './last-outcome.ts';
 import { drillTimeoutMs, restoreResource } from './restore-resource.ts';
 import type { ClusterBackup } from './spec.ts';
 
-/**
- * What a cluster asks for when it is time: backups by its schedule, and now and then the proof that the latest can be
- * restored. Each is a resource of its own, which has passes of its own.
- */
+/** Creates a cluster's scheduled backups and drills. Each is a separate resource with its own reconciles. */
 
-/** What the step `createRequest` is given. */
 export interface CreateRequest {
   object: KubeObject;
 }
@@ -26,13 +22,13 @@ export interface CreateRequest {
 const dayMs = 24 * 3_600_000;
 const drillEveryMs = { daily: dayMs, weekly: 7 * dayMs, monthly: 30 * dayMs };
 
-/** How long a backup that is due waits for everything else, in milliseconds. */
+/** How long a due backup waits for other operations. */
 const patienceMs = 10 * 60_000;
 
 /**
- * Adds what is due to what was decided, once there is nothing else to do. Some of that may fail in every pass: so a backup that
- * is late is asked for all the same, and noted later. A drill can wait. While no member is ready, nothing can be copied: were
- * it asked for all the same, a cluster that comes back after days would be copied by all that have waited, at once.
+ * Adds due requests to a decision once nothing else is left to do. Other steps can fail in every reconcile, so an
+ * overdue backup is requested anyway and recorded later. A drill can wait. Nothing is requested while no member is
+ * ready, or all queued backups would start at once when the cluster returns.
  */
 export function withBackup(world: World, decided: Decided): Decided {
   const { backup } = world.template;
@@ -48,8 +44,8 @@ export function withBackup(world: World, decided: Decided): Decided {
 }
 
 /**
- * When the last backup was due that nobody has been seen to ask for; `undefined` where there is none. `isExtra`: not by the schedule,
- * of which there is one at most between two of that.
+ * The due time of the latest backup not yet requested, if any. `isExtra`: an unscheduled backup, at most one between
+ * two scheduled ones.
  */
 function dueBackup(
   world: World,
@@ -60,13 +56,13 @@ function dueBackup(
   const [scheduledMs = 0] = dueTimesMs(backup, atMs);
   const askedMs = knownMs(notes?.backedUpAtMs, nowMs);
   const lastMs = askedMs ?? resource.createdAtMs;
-  // Where its log begins anew, only a backup from after that leads to any moment.
+  // After the log archive restarts, PITR needs a newer backup.
   const dueMs = Math.max(scheduledMs, logSinceMs(world) ?? 0);
   if (dueMs <= lastMs) return undefined;
   if (scheduledMs > lastMs) return { dueMs };
   const { origin, lastBackup } = resource;
   const restoredMs = origin && origin !== 'damaged' ? origin.askedAtMs : 0;
-  // A log that breaks again and again must not let the servers copy all the time, which may be why it breaks.
+  // An archive that keeps breaking must not cause constant backups, whose load may be what breaks it.
   const isFirst = askedMs === undefined || askedMs <= Math.max(scheduledMs, restoredMs);
   const isUnderWay = askedMs !== undefined && !(lastBackup && Date.parse(lastBackup.at) >= askedMs);
   return isFirst && !isUnderWay ? { dueMs, isExtra: true } : undefined;
@@ -90,7 +86,7 @@ function backupSteps(world: World, backup: ClusterBackup): Step[] | undefined {
 const drillName = (name: string): string =>
   `${name.length <= 49 ? name : `${name.slice(0, 40)}-${digest(name).slice(0, 8)}`}-drill`;
 
-/** The first follows the first backup at once, so that nobody has to hope for a week. */
+/** The first drill runs right after the first backup, so that backups are not untested for a whole interval. */
 function drillSteps(world: World): Step[] | undefined {
   const { notes, nowMs, resource, cluster } = world;
   const { lastBackup } = resource;
@@ -105,7 +101,7 @@ function drillSteps(world: World): Step[] | undefined {
   ];
 }
 
-/** One that ended without a proof, as its backup was deleted meanwhile, is made up for when it would have been over. */
+/** A drill whose backup was deleted meanwhile has no result, and is repeated when it would have timed out. */
 function drillDueMs({
   template: { backup },
   notes,
@@ -119,7 +115,7 @@ function drillDueMs({
   return Math.max((provenMs ?? 0) + drillEveryMs[backup.drill], (askedMs ?? 0) + drillTimeoutMs);
 }
 
-/** A time that lies far ahead was noted by a clock that was wrong, and would keep us waiting for it. */
+/** A time far in the future came from a wrong clock, and would stall the schedule. */
 const knownMs = (notedMs: number | undefined, nowMs: number): number | undefined =>
   notedMs !== undefined && notedMs > nowMs + dayMs ? undefined : notedMs;
 
@@ -129,7 +125,7 @@ const create = (what: string, object: KubeObject, why: string): Step => {
   return { step: 'createRequest', subject: name, why: `${what} ${name}: ${why}`, args };
 };
 
-/** When something is due next, in milliseconds since 1970; `undefined` where nothing is. */
+/** The next due time in Unix milliseconds, if any. */
 export function nextBackupMs(world: World): number | undefined {
   const { template, nowMs } = world;
   const { backup } = template;
@@ -145,16 +141,16 @@ type Timing = Pick<ClusterBackup, 'schedule' | 'timeZone'>;
 export const cronOf = ({ schedule, timeZone }: Timing): Cron | undefined =>
   schedule === undefined ? undefined : new Cron(schedule, { paused: true, timezone: timeZone });
 
-/** The latest times when a backup was due by then, the last one first. */
+/** The most recent scheduled times up to `atMs`, newest first. */
 export const dueTimesMs = (backup: Timing, atMs: number): number[] =>
   (cronOf(backup)?.previousRuns(2, new Date(atMs + 1)) ?? []).map((time) => time.getTime());
 
 const clusterIn = ({ rules, cluster }: World) => ({ kind: rules.resource.kind, name: cluster.name });
 
-/** The longest name that can stand in a label, by which the pod of a backup is found. */
+/** The name must fit in the label that selects the backup's pod. */
 const longestName = 63;
 
-/** It is called after who asks and the time. It belongs to nobody, so that it is still there when the cluster is gone. */
+/** Named after the cluster and the time. It has no owner, so that it outlives the cluster. */
 export function requestFor(
   resource: ResourceDefinition,
   asker: ClusterName,
@@ -177,7 +173,7 @@ export function requestFor(
 const timeName = (ms: number): string =>
   new Date(ms).toISOString().slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-');
 
-/** Whether the cluster has the backups that it asks for, and whether they are known to be good. */
+/** Conditions for whether the scheduled backups exist and have passed a drill. */
 export function backedUp(world: World): Condition[] {
   const { resource, template } = world;
   const { lastBackup, lastDrill } = resource;
@@ -191,7 +187,7 @@ export function backedUp(world: World): Condition[] {
   ];
 }
 
-/** The last backup that was due may be under way. That before it is not any more, and must have left a word. */
+/** The latest due backup may still be running. The one before it must have reported a result. */
 function overdueBackup({ resource, template, nowMs }: World): string | undefined {
   const { lastBackup, createdAtMs } = resource;
   const [, dueMs = 0] = template.backup ? dueTimesMs(template.backup, nowMs) : [];

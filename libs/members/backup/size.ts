@@ -1,8 +1,8 @@
 const units = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'];
 
 /**
- * The same for a while, an eighth too small at most: what is told of a copy under way changes its status, and each change wakes
- * a pass, which asks how far it is.
+ * Rounds down by at most an eighth. Every change of the reported size updates the status and triggers a reconcile,
+ * which reads the size again.
  */
 export function roundedDown(bytes: number): number {
   const step = 2 ** Math.max(20, Math.floor(Math.log2(Math.max(1, bytes))) - 3);

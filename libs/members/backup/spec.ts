@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { storePlace } from '../../store/place.ts';
 import { keepSchema } from './job.ts';
 
-/** What the specs of a cluster and of a Backup say about backups. */
+/** The backup settings in the specs of clusters and Backups. */
 
 export const keep = keepSchema;
 
@@ -22,7 +22,7 @@ export const backupPlace = z.object({
 
 export type BackupPlace = z.infer<typeof backupPlace>;
 
-/** Whether these can be read, and ever come to pass: 31 February does not. */
+/** Whether the schedule parses and ever fires. 31 February does not. */
 function isSchedule(schedule: string, timezone = 'UTC'): boolean {
   try {
     return new Cron(schedule, { paused: true, timezone }).nextRun(new Date(0)) !== null;
@@ -64,7 +64,7 @@ export const clusterBackup = backupPlace
   })
   .describe('Backup settings.');
 
-/** The same where a database keeps a log by which a backup can be brought to any later moment. */
+/** As `clusterBackup`, for databases that support PITR. */
 export const continuousBackup = clusterBackup
   .extend({
     continuous: z

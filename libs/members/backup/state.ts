@@ -5,22 +5,22 @@ import { backupSource, failed, taken } from './job.ts';
 import { backupPlace } from './spec.ts';
 
 /**
- * What must be remembered of a backup, on its resource: each attempt before its pod is made, and how it ended before that pod
- * is deleted.
+ * A backup's persisted state. Each attempt is recorded before its pod is created, and its result before the pod is
+ * deleted.
  */
 const backupNotes = backupSource.extend({
   attempt: z.number().int().min(1),
   encryption: backupPlace.shape.encryption,
-  /** The pod of this attempt could not be made. */
+  /** Creating this attempt's pod was rejected. */
   refused: z.object({ atMs: z.number(), message: z.string() }).optional(),
-  /** What is said of those before, where it is made again and again. */
+  /** The status of earlier runs of a periodic backup. */
   said: z.looseObject({}).optional(),
   ended: z.object({ at: z.string(), complete: taken.optional(), failed: failed.optional() }).optional(),
 });
 
 export type BackupNotes = z.infer<typeof backupNotes>;
 
-/** Notes that nobody can read were not written by us: the backup begins again. */
+/** Unreadable state was not written by Quorate, so the backup starts over. */
 export function backupNotesOf(resource: KubeObject | undefined): BackupNotes | null {
   const text = resource?.metadata.annotations?.[notesAnnotation];
   return (text !== undefined && readAs(backupNotes, text)) || null;
@@ -31,7 +31,7 @@ export function readAs<Schema extends z.ZodType>(schema: Schema, text: string): 
   try {
     return schema.safeParse(JSON.parse(text)).data ?? null;
   } catch {
-    // No JSON: somebody else's words.
+    // Not JSON, so not written by Quorate.
     return null;
   }
 }

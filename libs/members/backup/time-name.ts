@@ -1,8 +1,8 @@
-/** Times in the names of backups. They sort as texts do, and every store takes them: `20261217T030000`. */
+/** Timestamps in backup names, e.g. `20261217T030000`. They sort as text and are valid in every object store. */
 export const timeName = (ms: number): string =>
   new Date(ms).toISOString().slice(0, 19).replaceAll(/[-:]/g, '');
 
-/** The time that the last part of a path has in it, in milliseconds; NaN where it has none. */
+/** The timestamp in a path's last segment, in milliseconds. NaN if there is none. */
 export function timeInName(path: string): number {
   const [, date, hour, minute, second] = /(\d{8})T(\d\d)(\d\d)(\d\d)[^/]*$/.exec(path) ?? [];
   const day = date?.replace(/(....)(..)(..)/, '$1-$2-$3');

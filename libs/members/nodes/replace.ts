@@ -13,9 +13,9 @@ import { hostOf, nodeOf } from './state.ts';
 import { majorityServes, servingWithout } from './survival.ts';
 
 /**
- * Gives up a member whose node is lost, or that a person wants replaced. Its PVC is set aside and its pod is deleted. The runbook
- * then finds a member without data, and adds a new one under a new name. So the old volume is never mounted a second time, and the
- * database itself shuts out an old process that was only cut off. Pure.
+ * Replaces a member whose node is lost, or on request. Its PVC is set aside and its pod deleted. The runbook then
+ * finds a member without data, and adds one under a new name. So the old volume is never mounted twice, and the
+ * database itself fences an old process that was only partitioned. Pure.
  */
 
 /** Why the other members do not provably hold all data of this one; `undefined` if they do. */
@@ -32,22 +32,22 @@ export const whyNoMajority = (
 /** Longer than a reboot or an OS upgrade takes, after which a member returns with its data. */
 export const defaultReplaceAfter = '30m';
 
-/** What an engine knows of replacing its members. */
+/** An engine's hooks for member replacement. */
 export interface Replacing<Where> {
   /** If absent, no member is ever replaced. */
   whyIrreplaceable?: WhyIrreplaceable<Where>;
-  /** What comes first where the database wants a member removed before its data is; `undefined` once that is done. */
+  /** For databases that must remove a member before its data. `undefined` once that is done. */
   beforeReplacing?(world: Where, name: string, why: string): Decided | undefined;
 }
 
 export interface Replacements {
-  /** What is done now, instead of what the runbook decides. */
+  /** Overrides the runbook's decision. */
   decided?: Decided;
-  /** What is done beside that. */
+  /** Additional steps. */
   steps: Step[];
   /** Replacements that are due and refused. */
   causes: Cause[];
-  /** When a NotReady node has been waited for long enough, in milliseconds from now. */
+  /** Milliseconds until the wait for a NotReady node ends. */
   dueMs: number;
 }
 
@@ -121,13 +121,13 @@ function dueOf(world: World, pod: PodFact): { atMs: number; because: string } | 
   };
 }
 
-/** Only the kubelet may have failed. Kubernetes marks the pod unready then, so its own answer counts. */
+/** The kubelet alone may have failed. Kubernetes then marks the pod unready, so the member's own answer counts. */
 function answers({ facts, rules }: World, { name }: PodFact): boolean {
   const said = facts.members[name];
   return said !== undefined && (said.ok === true || rules.role?.(said) !== undefined);
 }
 
-/** A member that serves is only taken away from a cluster at full strength. */
+/** An available member is removed only from a cluster at full strength. */
 function whyNotNow(world: World, pod: PodFact): string | undefined {
   if (!servesIn(world, pod)) return undefined;
   if (servingWithout(world, []).length < Math.max(world.template.members, world.pods.length))

@@ -16,8 +16,8 @@ interface AntiAffinity {
 }
 
 /**
- * The user's own, with Quorate's terms added. Members are spread by preferred anti-affinity. A topology spread constraint would ignore
- * every node that has no zone label.
+ * The user's affinity plus Quorate's terms. Members are spread by preferred anti-affinity, because a topology spread
+ * constraint would exclude every node without a zone label.
  */
 export function affinityOf(rules: Rules, cluster: Cluster, template: Template): { affinity?: object } {
   const { affinity, antiAffinity, topologySpreadConstraints } = template.pod;
@@ -40,7 +40,7 @@ export function affinityOf(rules: Rules, cluster: Cluster, template: Template): 
   return { affinity: { ...affinity, podAntiAffinity } };
 }
 
-/** What is no list is passed on as a term, which the API server refuses with the name of the field. */
+/** A non-list is passed through as a term, so that the API server rejects it and names the field. */
 const listOf = (terms: object[] | undefined): object[] => [terms ?? []].flat();
 
 function spreadTerms(rules: Rules, cluster: Cluster, { group, groups }: Template): object[] {

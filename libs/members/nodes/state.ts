@@ -38,7 +38,7 @@ export const staying = <Member extends { pod: PodFact | undefined }>(
   members: Member[],
 ): Member[] => members.filter(({ pod }) => pod && !pod.deleting && whyLeaving(world, pod) === undefined);
 
-/** Whether it is a primary or a leader, by its own word. */
+/** Whether the member reports itself as primary or leader. */
 export function leads({ rules, facts }: Pick<World, 'rules' | 'facts'>, { name }: PodFact): boolean {
   const said = facts.members[name];
   return said !== undefined && /^(primary|leader)$/i.test(rules.role?.(said) ?? '');

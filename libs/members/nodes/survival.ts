@@ -7,7 +7,7 @@ import { hostOf, isCordoned, leads, nodeOf } from './state.ts';
 
 /** What the loss or the drain of a node or zone would do to a cluster as it is now. Pure. */
 
-/** Whether the database serves again, without a person, if these members fail at the same moment. */
+/** Whether the database recovers without intervention if these members fail simultaneously. */
 export type Survives<Where = World> = (world: Where, lost: string[]) => boolean;
 
 /** The names of the members that would still serve. */
@@ -98,8 +98,9 @@ const othersServe = (world: World, but: PodFact[]): boolean =>
   servingWithout(world, namesOf(but)).length + but.length >= world.template.members;
 
 /**
- * The pods that the PDB lets go although a member is missing. An evicted member with a local volume stays Pending until its node is
- * uncordoned, so without this the drain of a node with two members would never end. Only if the cluster serves on without a failover.
+ * The pods exempted from the PDB although a member is missing. An evicted member with a local volume stays Pending
+ * until its node is uncordoned, so draining a node with two members would otherwise never finish. Applies only if the
+ * cluster stays available without a failover.
  */
 export function drainable<Where extends World>(world: Where, survives: Survives<Where>): string[] {
   const cordoned = world.pods.filter((pod) => isCordoned(world, pod));

@@ -85,7 +85,9 @@ export const keepUntilText = (timeMs: number): string =>
     .replace(/\.\d+Z$/, 'Z')
     .replaceAll(':', '.');
 
-/** `undefined` where the claim has no such label; `null` where that is no time, so that only a person can end it. */
+/**
+ * `undefined` if the PVC has no such label. `null` if the value is not a time: only a user can delete the PVC then.
+ */
 export function keepUntilOf({ metadata }: KubeObject): number | null | undefined {
   const text = metadata.labels?.[labels.keepUntil];
   if (text === undefined) return undefined;

@@ -4,9 +4,9 @@ import type { PodFact } from '../facts/facts.ts';
 import type { SetLabels } from '../steps/objects.ts';
 import type { World } from '../world.ts';
 
-/** Which member has a role that clients look for, see `roles` in the rules. Pure. */
+/** Role labels, see `Template.roles`. Pure. */
 
-/** Takes the role off every member but these: before one gets it, so that clients never find two. */
+/** Removes the role from all other members before one gets it, so that clients never find two. */
 export const takeRole = ({ pods }: World, role: string, but: PodFact[] = []): Step[] =>
   pods
     .filter((pod) => pod.role === role && !but.some(({ name }) => name === pod.name))

@@ -10,7 +10,7 @@ import {
 import type { Rules, Template } from '../rules.ts';
 import { metadata, selector } from './owned.ts';
 
-/** The services of a cluster, as they should be. Pure: the same input gives the same object. */
+/** A cluster's desired Services. Pure. */
 
 const portsOf = (ports: [name: string, port: number][]) =>
   ports.map(([name, port]) => ({ name, port, targetPort: port, protocol: 'TCP' }));
@@ -22,8 +22,8 @@ const clientPorts = ({ ports, tls, tlsPort, portBefore }: Template): [string, nu
 ];
 
 /**
- * On the headless service: the highest member number ever given. The notes say it, too, but whoever applies a file of the
- * resource that was saved earlier brings back the notes of then.
+ * On the headless Service: the highest ordinal ever assigned. The persisted state has it too, but reapplying a saved
+ * manifest can roll that back.
  */
 const lastNumberAnnotation = 'quorate.io/last-number';
 
@@ -32,7 +32,7 @@ export function lastNumberOn({ metadata: { annotations } }: KubeObject): number 
   return /^\d{1,8}$/.test(text) ? Number(text) : undefined;
 }
 
-/** Names for the members; unready ones are published, because members must find each other before they are ready. */
+/** DNS names for the members. Unready ones are published, because members must find each other to become ready. */
 export function headlessService(
   rules: Rules,
   cluster: Cluster,
@@ -56,9 +56,8 @@ export function headlessService(
 }
 
 /**
- * The address for clients: ready members only, unless the engine knows better. Applications may look for it as soon as they look for the cluster, so it is
- * there from the beginning; but before the cluster has formed it selects nobody, since a member may still begin again
- * then, without what a client was promised.
+ * The client Service selects ready members, unless the engine overrides that. It exists from the start, but selects
+ * nothing until the cluster has formed: before that, a member could bootstrap again and lose acknowledged writes.
  */
 export function clientService(
   rules: Rules,
@@ -79,8 +78,8 @@ export function clientService(
 }
 
 /**
- * The address for clients that look for members of this role. Who has it is for the engine to say, by a label; so to the first of all
- * roles, which takes writes, it leads at once, and not only when Kubernetes finds the member ready.
+ * The Service for a role, selected by a label that the engine sets. For the first role, which accepts writes, it does
+ * not wait for pod readiness.
  */
 export function roleService(rules: Rules, cluster: Cluster, template: Template, role: string): KubeObject {
   return {
@@ -95,10 +94,10 @@ export function roleService(rules: Rules, cluster: Cluster, template: Template, 
   };
 }
 
-/** Who keeps the records of DNS reads it there (ExternalDNS). */
+/** Read by ExternalDNS. */
 const hostAnnotation = 'external-dns.alpha.kubernetes.io/hostname';
 
-/** Where clients outside come to the member of this service. */
+/** The external address of this Service's member. */
 export const addressAnnotation = 'quorate.io/address';
 
 /** Lists the annotations that Quorate set on a Service, so that obsolete ones can be removed. */

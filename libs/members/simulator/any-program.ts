@@ -2,7 +2,7 @@ import type { Answer } from '../../reconciler/contract.ts';
 import type { FamiliarLikeness } from './forecast.ts';
 import type { Process } from './node.ts';
 
-/** Any program in small: it starts and is ready. `likeness` is how a member is spoken to, one of these that run. */
+/** Simulates a program that just starts and becomes ready. `likeness` connects to one of the running members. */
 export function anyProgram<Value, Client>(
   likeness?: (process: Process, running: Process[]) => Client,
 ): FamiliarLikeness<Answer<Value>> & { connect(ip: string): Client } {

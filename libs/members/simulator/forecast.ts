@@ -4,15 +4,15 @@ import type { Engine, Observed, Simulation } from '../../reconciler/contract.ts'
 import type { Facts } from '../facts/facts.ts';
 import { type Disk, type Likeness, simulatedNode } from './node.ts';
 
-/** A database in small that can begin as its members said that they are. */
+/** A database simulator that can start from the members' observed answers. */
 export interface FamiliarLikeness<Said> extends Likeness {
-  /** What the member of this name has on its disk, by all answers; `undefined` where it did not answer. */
+  /** The member's simulated disk, derived from all answers. `undefined` if it did not answer. */
   diskOf(name: string, answers: Record<string, Said>): Disk | undefined;
 }
 
 /**
- * A simulated Kubernetes that begins as it was observed, with the engine's real observation and real steps on it. `make`
- * gives the engine that speaks to the likeness, and the likeness itself.
+ * Runs the engine's real `observe` and steps on a simulated Kubernetes in the observed state. `make` returns the
+ * database simulator and an engine connected to it.
  */
 export function aheadOf<Spec, Said, All extends Facts<Said>>(
   { resource, facts, objects, nowMs }: Observed<Spec, All>,
@@ -25,7 +25,7 @@ export function aheadOf<Spec, Said, All extends Facts<Said>>(
   const { kube } = node;
   const type = resourceTypeOf(engine.resource);
   if (resource) kube.put(type, structuredClone(resource));
-  // Claims first: a pod's disk is that of its claim.
+  // PVCs first: a pod's disk is its PVC's.
   const ordered = objects.toSorted((a, b) => Number(a.kind === 'Pod') - Number(b.kind === 'Pod'));
   for (const object of ordered) node.adopt(object, likeness.diskOf(object.metadata.name, facts.members));
   const key = { engine: engine.name, namespace: facts.namespace, name: facts.name };

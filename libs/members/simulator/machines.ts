@@ -6,7 +6,7 @@ import { type Pod, uidOf } from './pod.ts';
 
 /** The nodes of a simulated Kubernetes, and its scheduler. It has one node until others are added. */
 export interface Machines {
-  /** Registers a node, ready and schedulable. One of that name comes back as it was at first. */
+  /** Registers a ready, schedulable node, or resets one of that name. */
   add(name: string, zone?: string): void;
   /** All that were ever added, also deleted ones. */
   names(): string[];
@@ -18,7 +18,7 @@ export interface Machines {
   stateOf(name: string | undefined): 'up' | 'off' | 'deleted';
   /** Chooses a node, and ties a local volume to it; `undefined` if none takes the pod. */
   place(claim: KubeObject | undefined): string | undefined;
-  /** Takes note of a pod that runs somewhere already. */
+  /** Registers a pod that is already running. */
   adopt(pod: Pod, claim: KubeObject | undefined): void;
   hasLocalVolumes: boolean;
 }
@@ -27,7 +27,7 @@ const { node: nodeType, volume: volumeType, pod: podType } = resourceTypes;
 
 export function simulatedMachines(kube: MemoryKube): Machines {
   const zones = new Map<string, string | undefined>();
-  /** By the uid of a claim: where it was used last. */
+  /** The node where each PVC was last used, by uid. */
   const homes = new Map<string, string>();
   const find = (name: string | undefined) =>
     kube.kept(nodeType).find(({ metadata }) => metadata.name === name);
@@ -102,7 +102,7 @@ export function simulatedMachines(kube: MemoryKube): Machines {
     },
     adopt({ spec: { nodeName } }, claim) {
       if (!nodeName) return;
-      // Who looks ahead may not be allowed to read nodes.
+      // The caller of a forecast may lack permission to read nodes.
       if (!find(nodeName)) machines.add(nodeName);
       if (claim) homes.set(uidOf(claim), nodeName);
     },

@@ -15,8 +15,8 @@ import { claimName, isGoing, type Pod, uidOf } from './pod.ts';
 import { exposeServices } from './services.ts';
 
 /**
- * A Kubernetes in memory for simulated worlds: the API keeps objects, and each tick does what scheduler,
- * kubelet and the controllers of volumes would do by then. What runs in the containers is the likeness of a database.
+ * An in-memory Kubernetes. Each tick simulates the scheduler, the kubelet and the volume controllers. The containers
+ * run a database simulator.
  */
 
 /** The process of a member, as its container runs it. */
@@ -26,31 +26,31 @@ export interface Process {
   ip: string;
   image: string;
   command: string[];
-  /** What it finds in its variable `SETTINGS`. */
+  /** The value of `SETTINGS`. */
   settings: string;
-  /** How it speaks TLS, as its pod said when it began. */
+  /** The pod's TLS mode when the process started. */
   tls?: MemberTls | undefined;
-  /** What its pod was told to do, see `commandAnnotation`. */
+  /** The pod's command, see `commandAnnotation`. */
   told?: string | undefined;
-  /** What is on its volume; it stays as long as the volume does. */
+  /** The volume's content, which lives as long as the volume. */
   disk: Disk;
-  /** Its share of the backup that it begins with, where its volume has nothing yet. */
+  /** Its share of the backup to restore into an empty volume. */
   share?: Share | undefined;
   /** Ticks for which it is stopped as by SIGSTOP. */
   frozenTicks: number;
-  /** Ticks for which it works, but we get no answer from it. */
+  /** Ticks for which it runs but is unreachable for Quorate. */
   hiddenTicks: number;
 }
 
 export type Disk = Record<string, unknown>;
 
-/** A database in small: what of its behaviour a plan depends on. */
+/** A database simulator: only the behaviour that plans depend on. */
 export interface Likeness {
-  /** A process begins. Answers its last words where it ends at once. */
+  /** Starts a process. Returns its termination message if it exits immediately. */
   start(process: Process): string | undefined;
   /** Whether the member is ready for clients. */
   isReady(process: Process): boolean;
-  /** What a command says that is run beside the process; without it, none can be run. */
+  /** Simulates `kubectl exec`. If absent, no command can run. */
   exec?(process: Process, command: string[]): Ran;
   /** Half a second passes for all processes that run. */
   tick(running: Process[]): void;
@@ -63,18 +63,18 @@ export interface SimulatedNode {
   tick(): void;
   /** The processes that run, frozen ones included. */
   running(): Process[];
-  /** The members that still run, though their pod is deleted or has another image: each ends at any moment. */
+  /** Members still running although their pod was deleted or its image changed. They can stop at any moment. */
   ending(): string[];
-  /** What the volumes keep that are there to stay, by the names of their members. */
+  /** The content of the persistent volumes, by member name. */
   disks(): Map<string, Disk>;
-  /** Ends the process, as a signal does; its container starts it again. */
+  /** Kills the process. Its container restarts it. */
   kill(name: string): void;
   /**
-   * Puts an object there as it was observed. A pod whose member answered goes on with this disk; one that did not stays as it
-   * is, until somebody changes or replaces it.
+   * Adds an observed object. A pod whose member answered continues with this disk. Any other stays as it is until it
+   * is changed or replaced.
    */
   adopt(object: KubeObject, disk?: Disk): void;
-  /** Whatever lasts from outside. */
+  /** Ongoing external faults. */
   weather: Weather;
 }
 
@@ -89,7 +89,7 @@ export interface Weather {
 
 const tickMs = 500;
 
-/** `container`: the name of the members' container, which is the engine's. `network`: how the addresses of pods begin. */
+/** `container`: the members' container, named after the engine. `network`: the prefix of pod IPs. */
 export function simulatedNode(
   container: string,
   likeness: Likeness,
@@ -119,7 +119,7 @@ export function simulatedNode(
     return likeness.exec(process, command);
   }
 
-  /** None that a pod has, wherever that comes from. */
+  /** An address that no pod has, including adopted ones. */
   function newAddress(): string {
     const address = `${network}.${given >> 8}.${next() & 255}`;
     return pods().some(({ status }) => status?.podIP === address) ? newAddress() : address;
@@ -173,7 +173,7 @@ export function simulatedNode(
     const { image } = member;
     if (weather.missingImages.has(image)) {
       const waiting = { reason: 'ImagePullBackOff', message: `Back-off pulling image "${image}"` };
-      // The kubelet still tells of the container of before, if there was one.
+      // The kubelet still reports the previous container, if any.
       const [{ containerID } = {}] = pod.status?.containerStatuses ?? [];
       const before = containerID && { containerID, lastState: { terminated: { containerID, exitCode: 0 } } };
       tell(pod, { ...before, state: { waiting } }, false);
@@ -184,7 +184,7 @@ export function simulatedNode(
     disks.set(volume, disk);
     const process = processFor(pod, disk);
     const lastWords = likeness.start(process);
-    // The time sets it apart from those that were observed, where this looks ahead.
+    // The time distinguishes it from observed container IDs in a forecast.
     const containerID = `container-${nowMs}-${next()}`;
     if (lastWords === undefined) {
       processes.set(uidOf(pod), process);
@@ -229,7 +229,7 @@ export function simulatedNode(
       const type = Object.values(resourceTypes).find(({ kind }) => kind === object.kind);
       if (!type) return;
       kube.put(type, structuredClone(object));
-      // Members have the password of a version of its Secret, and would restart for another one.
+      // Members track the password Secret's version, and would restart if it changed.
       const put = kube.kept(type).find((each) => uidOf(each) === uidOf(object));
       if (put && type.kind === secretType.kind) {
         const { resourceVersion } = object.metadata;
@@ -241,7 +241,7 @@ export function simulatedNode(
       machines.adopt(pod, claimOf(pod));
       if (disk) {
         const process = processFor(pod, disk);
-        // Its container is the one of before: the kubelet is about to start it with the image of now.
+        // The container is still the old one. The kubelet is about to restart it with the new image.
         const running = pod.status?.containerStatuses?.[0]?.containerID;
         const isBefore =
           running !== undefined && pod.metadata.annotations?.[changedFromAnnotation] === running;

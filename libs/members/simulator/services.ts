@@ -1,7 +1,7 @@
 import type { MemoryKube } from '../../kube/memory-kube.ts';
 import { resourceTypes } from '../../kube/object.ts';
 
-/** Gives services what clients outside the simulated Kubernetes come to. `next` gives a number that nothing else has. */
+/** Assigns external addresses to simulated Services. `next` returns a unique number. */
 export function exposeServices(kube: MemoryKube, next: () => number): void {
   for (const service of kube.kept(resourceTypes.service)) {
     const { type = '', ports = [] } = service['spec'] as { type?: string; ports?: { nodePort?: number }[] };
