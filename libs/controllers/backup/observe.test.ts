@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { observeBackup } from './observe.ts';
 import { resourceTypeOf } from '../../kube/definition.ts';
 import { createMemoryKube } from '../../kube/memory-kube.ts';
-import type { Engine } from '../../reconciler/contract.ts';
-import { notesAnnotation } from '../../members/state.ts';
-import { cluster, rules } from '../../members/testing/rules.ts';
 import { backupType } from '../../members/backup/backup-resource.ts';
 import { restoreType } from '../../members/backup/restore-resource.ts';
+import { notesAnnotation } from '../../members/state.ts';
+import { cluster, rules } from '../../members/testing/rules.ts';
+import type { Engine } from '../../reconciler/contract.ts';
+import { observeBackup } from './observe.ts';
 
 const { signal } = new AbortController();
 const { namespace, name } = cluster;

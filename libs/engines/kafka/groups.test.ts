@@ -41,7 +41,7 @@ test('a broker alone that finds no leader starts anew; whoever votes waits for t
   const { pods } = await begun({ members: 1, controllers: { members: 1 } });
   const patience = pods().map(({ metadata, spec }) => [
     metadata.labels?.[labels.group],
-    /registration\.timeout\.ms=(\d+)/.exec(JSON.stringify(spec))?.[1],
+    /registration_timeout_ms=(\d+)/.exec(JSON.stringify(spec))?.[1],
   ]);
   assert.deepEqual(Object.fromEntries(patience), { controller: '86400000', broker: '120000' });
 });

@@ -12,7 +12,10 @@ import { type Fleet, limitMs } from './fleet.ts';
 export function newResource({ dir, kube, kubectl, create, holds, quorate }: Fleet): void {
   test('what "quorate new postgres" writes becomes a cluster as it is', async () => {
     const written = await quorate('new', 'postgres', 'shop');
-    assert.match(written, /^ {2}# Number of members, one of which is the primary.*\n(.*#.*\n)* {2}members: 3$/m);
+    assert.match(
+      written,
+      /^ {2}# Number of members, one of which is the primary.*\n(.*#.*\n)* {2}members: 3$/m,
+    );
     await writeFile(join(dir, 'shop.yaml'), written);
     await create(resourceTypes.namespace, { name: 'data' });
     await kubectl.run('apply', '--namespace', 'data', '--filename', join(dir, 'shop.yaml'));
