@@ -32,7 +32,8 @@ test('a pass of etcd with nothing to do, and a look, ask as little as docs/conce
   memory.put(type, {
     apiVersion: `${type.group}/${type.version}`,
     kind: type.kind,
-    metadata: { namespace, name },
+    // As its first reconcile leaves it.
+    metadata: { namespace, name, annotations: { 'quorate.io/accepted-spec': '{"paused":true,"size":1}' } },
     spec: { size: 1, paused: true },
   });
   memory.put(resourceTypes.pod, {
