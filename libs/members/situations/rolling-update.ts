@@ -55,11 +55,13 @@ export function renewalOf(
  * other nodes.
  */
 function wantsBackupAgain(world: World, pod: PodFact): boolean {
-  const { origin } = world.resource;
-  const mountsBackup = origin !== 'damaged' && origin?.releasesClaim === true && servesIn(world, pod);
-  const isDue = hasEnded(pod) || mountsBackup;
+  const isDue = hasEnded(pod) || (mountsBackup(world, pod) && servesIn(world, pod));
   return pod.restores === true && isDue && world.notes?.formed === true && isKept(claimOfPod(world, pod));
 }
+
+/** The Restore is not complete until this pod is recreated. */
+export const mountsBackup = ({ resource: { origin } }: World, pod: PodFact): boolean =>
+  pod.restores === true && origin !== 'damaged' && origin?.releasesClaim === true;
 
 /**
  * A PVC that is being deleted survives only as long as its pod. So the pod is not recreated if no other member has its

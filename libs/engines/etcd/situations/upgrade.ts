@@ -1,7 +1,7 @@
 import { isFinished } from '../../../members/facts/facts.ts';
 import { type Decided, isKept, recordNotes } from '../../../members/index.ts';
 import { hasEnded } from '../../../members/situations/config.ts';
-import { renewalOf } from '../../../members/situations/rolling-update.ts';
+import { mountsBackup, renew, renewalOf } from '../../../members/situations/rolling-update.ts';
 import { isSameVersion } from '../../../members/spec/versions.ts';
 import { deletePod } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/contract.ts';
@@ -279,6 +279,18 @@ const nextRenewal: UpgradeSituation = {
   },
 };
 
+/** The only restart that may interrupt a cluster of one or two members: it is the last step of their Restore. */
+const releasingBackup: UpgradeSituation = {
+  reason: 'Renewing',
+  decide(world) {
+    if (world.membership.voters.length >= 3) return undefined;
+    const next = behindOf(world).find((each) => mountsBackup(world, each.member.pod) && !isReplaced(each));
+    if (next?.renewal.by !== 'pod') return undefined;
+    const why = `restarting ${next.member.name} to release the backup's PVC`;
+    return { message: why, steps: [renew(world, next.member.pod, next.renewal, why)], requeueAfterMs: 300 };
+  },
+};
+
 function tooFewRule({ membership, wantedVersion, template, spec, notes }: QuorateWorld): Blocked {
   const { length } = membership.voters;
   const before = notes?.upgradingFrom ?? template.version;
@@ -309,6 +321,11 @@ export const upgradeWaits: UpgradeSituation[] = [refused, upgrading];
 
 /** For a cluster of the wanted size whose members are all well. */
 export const upgrade: UpgradeSituation[] = [
-  ...[otherImage, notReady, addressesChanging],
-  ...[nextVersion, nextRenewal, complete],
+  otherImage,
+  notReady,
+  addressesChanging,
+  nextVersion,
+  releasingBackup,
+  nextRenewal,
+  complete,
 ];

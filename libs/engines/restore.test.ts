@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { resourceTypeOf } from '../kube/definition.ts';
+import { resourceTypes } from '../kube/object.ts';
+import { formatOrigin, originAnnotation } from '../members/backup/origin.ts';
+import { restores } from '../members/backup/pod.ts';
+import { origin } from '../members/testing/restored.ts';
+import { type Simulated, simulated } from './testing/simulated.ts';
+
+const sizes = (field: string, counts = [1, 2, 3]) => counts.map((count) => ({ [field]: count }));
+
+/** The other engines load a backup through a client pod, so their members never mount it. */
+const specs: [Simulated, object[]][] = [
+  ['etcd', sizes('size')],
+  ['postgres', sizes('members')],
+  ['mysql', sizes('members')],
+  ['mongodb', sizes('members')],
+  ['zookeeper', sizes('members')],
+  ['app', sizes('members')],
+  ['redis', sizes('replicas', [0, 1])],
+  ['redis with one shard', sizes('replicas', [0, 1, 2])],
+];
+
+for (const [name, variants] of specs)
+  for (const spec of variants)
+    test(`${name} with ${JSON.stringify(spec)}: restored members release the backup's PVC, and keep their own`, async () => {
+      const cluster = simulated(name, spec);
+      const { kube } = cluster.node;
+      const pvcs = () => kube.kept(resourceTypes.claim).map(({ metadata }) => metadata.uid);
+      for (const { metadata } of kube.kept(resourceTypeOf(cluster.engine.resource)))
+        metadata.annotations = { [originAnnotation]: formatOrigin({ ...origin, releasesClaim: true }) };
+      await cluster.until('a member fetches the backup', () => cluster.pods().some(restores));
+      const restored = pvcs();
+
+      await cluster.settle();
+
+      assert.equal(cluster.pods().filter(restores).length, 0);
+      assert.deepEqual(
+        restored.filter((uid) => !pvcs().includes(uid)),
+        [],
+      );
+    });
