@@ -5,7 +5,7 @@ import { configText as kafkaText } from './kafka/config.ts';
 import { configText as postgresText } from './postgres/config.ts';
 import { postgresSpec } from './postgres/resource.ts';
 import { configText as redisText, settingsOf } from './redis/config.ts';
-import { type Simulated, simulated } from './testing/simulated.ts';
+import { allSimulated, type Simulated, simulated } from './testing/simulated.ts';
 import { configText as zookeeperText } from './zookeeper/config.ts';
 
 /** G7 for `spec.config`. */
@@ -55,6 +55,29 @@ describe('a setting with which a member crashes', () => {
         await cluster.settle();
         for (const pod of pods()) assert.match(JSON.stringify(pod), /[ =:"]222\b/);
       });
+});
+
+describe('a new cluster whose members crash with a variable of spec.pod', () => {
+  for (const name of allSimulated)
+    test(`${name}: it starts once the variable is corrected`, async () => {
+      const podWith = (value: string) => {
+        const env = [{ name: 'TUNING', value }];
+        return name === 'etcd' ? { etcdEnv: env, persistentVolumeClaimSpec: {} } : { env };
+      };
+      const cluster = simulated(name, { pod: podWith('fatal-value') });
+      const { likeness, pods } = cluster;
+      const isBad = (pod: unknown) => JSON.stringify(pod).includes('fatal-value');
+      const { start } = likeness;
+      likeness.start = (process) =>
+        isBad(pods().find(({ metadata }) => metadata.name === process.name))
+          ? 'bad variable'
+          : start(process);
+      await cluster.until('a member crashes', () => JSON.stringify(pods()).includes('CrashLoopBackOff'));
+
+      cluster.edit({ pod: podWith('good') });
+      await cluster.settle();
+      assert.deepEqual(pods().filter(isBad), []);
+    });
 });
 
 describe('values arrive as typed', () => {

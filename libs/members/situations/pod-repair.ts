@@ -6,7 +6,9 @@ import { templateOf } from '../objects/member-template.ts';
 import { isSameAmount } from '../spec/quantity.ts';
 import { lowestVersion } from '../spec/versions.ts';
 import { createClaim, deletePod, deleteUnused, recordNotes, setImage } from '../steps/plan.ts';
-import { claimOfPod, type Situation, type World } from '../world.ts';
+import { claimOfPod, type Decided, type Situation, type World } from '../world.ts';
+import { hasEnded } from './config.ts';
+import { renewalOf } from './rolling-update.ts';
 
 /**
  * Repairs pods that could not start, after the spec was corrected. A pod that never ran has no data or membership, so
@@ -81,7 +83,7 @@ export const specCorrected: Situation = {
         deleteUnused('claim', claim, 'no volume was found for it, so it is made again as the spec says now'),
       ),
     ];
-    if (steps.length === 0) return undefined;
+    if (steps.length === 0) return recreateCrashing(world);
     return {
       message: `${namesOf([...pods, ...claims])}: waited in vain, and made again as the spec says now`,
       steps,
@@ -89,6 +91,19 @@ export const specCorrected: Situation = {
     };
   },
 };
+
+/** Rolling updates wait for the bootstrap, which never ends while its members crash, e.g. from a low memory limit. */
+function recreateCrashing(world: World): Decided | undefined {
+  if (!world.notes || world.notes.formed) return undefined;
+  for (const pod of world.pods) {
+    const losesNothing = isKept(claimOfPod(world, pod)) || world.pods.every(hasEnded);
+    const update = hasEnded(pod) && !pod.deleting && losesNothing && renewalOf(world, pod, pod.version);
+    if (!update || update.by === 'image') continue;
+    const why = `recreating crashing pod ${pod.name}, because ${update.because}`;
+    return { message: why, steps: [deletePod(pod, why)], requeueAfterMs: 300 };
+  }
+  return undefined;
+}
 
 /** PVCs that were deleted before their pods were scheduled. Each pod waits for a PVC of that name. */
 export const claimMissing: Situation = {
