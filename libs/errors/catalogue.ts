@@ -251,6 +251,11 @@ export const catalogue = {
     'the backup storage refused the request',
     'Check that the credentials in `to` may read, write, list and delete there.',
   ),
+  STORE_OBJECT_TOO_LARGE: entry(
+    false,
+    'a backup file exceeds the limit of the storage on object size or upload parts',
+    'Back up to a PVC, or to an object store with a higher limit.',
+  ),
   STORE_FULL: entry(
     false,
     'the backup storage is full',

@@ -38,6 +38,8 @@ const passing = new Set([
 function codeOf(reason: string, httpStatus: number | undefined, message: string): ErrorCode | undefined {
   if (/^(NoSuchBucket|ContainerNotFound)$/.test(reason) || /bucket does not exist/.test(message))
     return 'STORE_MISSING';
+  if (/^(EntityTooLarge|BlockCountExceedsLimit|BlockListTooLong|EFBIG)$/.test(reason))
+    return 'STORE_OBJECT_TOO_LARGE';
   if (passing.has(reason)) return 'STORE_UNREACHABLE';
   if (httpStatus === 404 || reason === 'ENOENT') return undefined;
   if (httpStatus === 507 || /^(ENOSPC|EDQUOT|QuotaExceeded)$/.test(reason)) return 'STORE_FULL';

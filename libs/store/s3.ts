@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { type CompletedPart, paginateListObjectsV2, S3 } from '@aws-sdk/client-s3';
+import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import { chunksOf } from './chunks.ts';
 import type { StorePlace } from './place.ts';
 import { entryOf } from './secret.ts';
@@ -16,6 +17,15 @@ const partBytes = (index: number): number => (index < 5000 ? 16 : 128) << 20;
 const withMd5 = (Body: Buffer) => ({ Body, ContentMD5: createHash('md5').update(Body).digest('base64') });
 
 const abortTimeoutMs = 10_000;
+
+/** Some stores allow only 1,000 parts. Only its number distinguishes a refused part from those before it. */
+const partError = (error: unknown, number: number): unknown =>
+  number > 1 && (error as Error).name === 'InvalidArgument'
+    ? new QuorateError(
+        'STORE_OBJECT_TOO_LARGE',
+        `part ${number} of the upload was refused: ${messageOf(error)}`,
+      )
+    : error;
 
 export async function openS3(
   { bucket: Bucket, region, endpoint, forcePathStyle = false, secret }: NonNullable<StorePlace['s3']>,
@@ -52,7 +62,10 @@ export async function openS3(
           Parts.push(part);
           sending = client
             .uploadPart({ Bucket, Key, UploadId, ...body, PartNumber: part.PartNumber }, { abortSignal })
-            .then(({ ETag }) => Object.assign(part, { ETag }));
+            .then(
+              ({ ETag }) => Object.assign(part, { ETag }),
+              (error: unknown) => Promise.reject(partError(error, part.PartNumber)),
+            );
           sending.catch(() => undefined);
         }
         await sending;

@@ -55,6 +55,32 @@ test('a bucket with Object Lock takes small and large objects', async (t) => {
   assert.equal(puts, 3);
 });
 
+test('an upload past the part limit of S3 fails at once, names the limit, and is aborted', async (t) => {
+  const methods: unknown[] = [];
+  const store = await storeThat(t, 's3', ({ method, url = '' }, reply) => {
+    methods.push(method);
+    if (method === 'POST') return reply.end('<Result><UploadId>1</UploadId></Result>');
+    return url.includes('partNumber=2')
+      ? refuse(reply, 'InvalidArgument')
+      : reply.writeHead(200, { etag: 'x' }).end();
+  });
+  await assert.rejects(store.write('large', bytes(33 << 20), signal), {
+    code: 'STORE_OBJECT_TOO_LARGE',
+    retryable: false,
+    message: /part 2 of the upload/,
+  });
+  assert.deepEqual(methods, ['POST', 'PUT', 'PUT', 'DELETE']);
+});
+
+test('an upload past the block limit of Azure names the limit', async (t) => {
+  const store = await storeThat(t, 'azure', (_request, reply) =>
+    reply
+      .writeHead(409, { 'content-type': 'application/xml' })
+      .end('<Error><Code>BlockCountExceedsLimit</Code></Error>'),
+  );
+  await assert.rejects(store.write('large', bytes(10), signal), { code: 'STORE_OBJECT_TOO_LARGE' });
+});
+
 for (const status of [404, 410])
   test(`an upload session of GCS that ends in ${status} is worth another attempt`, async (t) => {
     const store = await storeThat(t, 'gcs', ({ method, headers }, reply) =>
