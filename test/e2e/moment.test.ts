@@ -21,6 +21,8 @@ interface Database {
   now: string;
   /** Something else to make, and a question that answers 1 when it works again. */
   also?: { make: string; ask: string };
+  /** A directory that `also` needs on every member. */
+  directory?: string;
   limitMs: number;
 }
 
@@ -35,6 +37,11 @@ const databases: Database[] = [
     container: 'postgres',
     client: ['psql', 'app', '--no-psqlrc', '-qtAc'],
     now: `SELECT to_json(clock_timestamp())#>>'{}'`,
+    directory: '/data/late space',
+    also: {
+      make: `CREATE TABLESPACE late LOCATION '/data/late space'`,
+      ask: `CREATE TABLE IF NOT EXISTS one TABLESPACE late AS SELECT 1; TABLE one`,
+    },
     limitMs: 240_000,
   },
   {
@@ -83,6 +90,7 @@ describe('back to any moment', { concurrency: true }, () => {
     client,
     now,
     also,
+    directory,
     limitMs,
   } of databases) {
     /** Where clients write, whoever that is by now. */
@@ -123,6 +131,11 @@ describe('back to any moment', { concurrency: true }, () => {
       await until('there is a backup, all is kept since, and others can take over', isKept, limitMs);
       await written('CREATE TABLE orders (text VARCHAR(99))');
       await written(`INSERT INTO orders VALUES ('before all')`);
+      if (directory)
+        for (const { metadata } of watched.pods(name)) {
+          const script = 'mkdir "$0" && chown --reference=/data/db "$0"';
+          await stage.kubectl('exec', metadata.name, '-c', container, '--', 'sh', '-c', script, directory);
+        }
       if (also) await written(also.make);
 
       const [primary] = await stage.list('pod', `quorate.io/cluster=${name},quorate.io/role=primary`);

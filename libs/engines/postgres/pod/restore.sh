@@ -39,6 +39,15 @@ for file in *; do
     *) truncate -s 16777216 ../../restored/pg_wal/"$file" ;;
   esac
 done
+cd ../../restored/pg_wal
+# The replay of CREATE TABLESPACE is fatal if its directory is missing. pg_waldump reads one timeline at a time, and always
+# ends in an error at the end of the WAL.
+for prefix in $(printf '%s\n' ???????????????????????? | cut -c 1-8 | uniq); do
+  set -- "$prefix"????????????????
+  pg_waldump --rmgr=Tablespace "$1" "$(printf '%s\n' "$@" | tail -n 1)" 2>/dev/null || true
+done | sed -n 's|.* desc: CREATE [0-9]* "\(/data/.*\)"$|\1|p' | while IFS= read -r location; do
+  mkdir -p "$location"
+done
 cd ../..
 cat >restored/recovery.signal <<CONF
 restore_command = 'false'
