@@ -62,3 +62,15 @@ export async function connectionsAreTaken(cluster: Living, count: number): Promi
   await cluster.rests(life.members);
   assert.deepEqual([cluster.leader(), pods().map(containerOf)], [leader, containers]);
 }
+
+/** As with a slow disk. The database may elect another leader, but neither Quorate nor a probe restarts or replaces the member. */
+export async function memberStalls(cluster: Living): Promise<void> {
+  const { life, pods, pod } = cluster;
+  const [stalled, containers] = [pod(cluster.leader()), pods().map(containerOf)];
+  assert.ok((await stage.node.signal([stalled], 'SIGSTOP')) > 0);
+  await sleep(15_000);
+  await stage.node.signal([stalled], 'SIGCONT');
+  await cluster.servesAll();
+  await cluster.rests(life.members);
+  assert.deepEqual(pods().map(containerOf), containers);
+}

@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { Redis } from 'ioredis';
+import type { KubeObject } from '../../../libs/kube/object.ts';
+import { restoreCopy } from '../lives/copy.ts';
 import { uidsOf } from '../lives/living.ts';
 import { isReady } from '../watched.ts';
-import { isReal, says, story } from './story.ts';
+import { memberStalls } from './any-engine.ts';
+import { ipOf, isReal, says, stage, story, watched } from './story.ts';
 
 /** What users report of StatefulSets. The numbers are issues of kubernetes/kubernetes. */
 
@@ -18,6 +23,24 @@ story('app', {}, (cluster, phase) => {
     await patch(good);
     await rests(3);
   }
+
+  phase('a member stalls for 15 s', () => memberStalls(cluster));
+
+  phase('binary data comes back from a backup, each on its own member', async () => {
+    const on = <Result>(member: KubeObject | undefined, run: (client: Redis) => Promise<Result>) => {
+      const client = new Redis(life.port, ipOf(member ?? assert.fail()));
+      return run(client).finally(() => client.disconnect());
+    };
+    const key = 'données 数据\r\n\0';
+    const values = [randomBytes(5_000_000), Buffer.alloc(0), Buffer.from([0, 255, 13, 10])];
+    for (const [index, value] of values.entries())
+      await on(pods()[index], (client) => client.set(key, value));
+    const copy = await restoreCopy(cluster);
+    await copy.verify();
+    for (const [index, value] of values.entries())
+      assert.deepEqual(await on(watched.pods(copy.name)[index], (client) => client.getBuffer(key)), value);
+    await stage.kubectl('delete', cluster.kind, copy.name, '--wait=false');
+  });
 
   phase('a rollout of an image that does not exist is rolled back (67250)', () =>
     isTakenBack({ image: image.replace(/:[^:]*$/, ':0.0.1') }, /^ImagePull: app-2/, { image }),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { restoreCopy } from '../lives/copy.ts';
 import { containerOf } from '../watched.ts';
-import { settingIsRefused } from './any-engine.ts';
+import { memberStalls, settingIsRefused } from './any-engine.ts';
 import { ipOf, says, stage, story, watched } from './story.ts';
 
 story('etcd', { copy: { spec: { size: 3 }, members: 3 } }, (cluster, phase) => {
@@ -17,6 +17,8 @@ story('etcd', { copy: { spec: { size: 3 }, members: 3 } }, (cluster, phase) => {
       () => cluster.patch({ config: null }),
     ),
   );
+
+  phase('a member stalls for 15 s', () => memberStalls(cluster));
 
   phase('awkward data comes back from a backup, on every member', async () => {
     const [, lease = ''] = (await onLeader('lease', 'grant', '1000000')).split(' ');

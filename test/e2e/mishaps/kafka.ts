@@ -7,8 +7,8 @@ import type { KubeObject } from '../../../libs/kube/object.ts';
 import { restoreCopy } from '../lives/copy.ts';
 import { fetchFrom } from '../lives/kafka-stream.ts';
 import { watchedLife } from '../lives/living.ts';
-import { connectionsAreTaken } from './any-engine.ts';
-import { ipOf, says, story, watched } from './story.ts';
+import { connectionsAreTaken, secretIsDeleted } from './any-engine.ts';
+import { ipOf, says, stage, story, watched } from './story.ts';
 
 story(
   'kafka',
@@ -81,6 +81,13 @@ story(
       const copy = await restoreCopy(cluster);
       await copy.verify();
       assert.deepEqual(await Promise.any(watched.pods(copy.name).map(contentOf)), before);
+    });
+
+    phase('its Secret is deleted', async () => {
+      await patch({ tls: {}, password: {} });
+      await until('it has a Secret', () => stage.get('secret', `${cluster.name}-password`));
+      await rests(1);
+      await secretIsDeleted(cluster);
     });
   },
   watchedLife,

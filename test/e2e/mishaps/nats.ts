@@ -11,6 +11,7 @@ import {
 import { connect, headers } from '@nats-io/transport-node';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { restoreCopy } from '../lives/copy.ts';
+import { memberStalls } from './any-engine.ts';
 import { ipOf, isReal, says, stage, story, watched } from './story.ts';
 
 /** The numbers are those of public reports. */
@@ -66,6 +67,8 @@ story('nats', { spec: { storage: { size: '320Mi' } } }, (cluster, phase) => {
     assert.equal(await messagesIn('memory'), 100);
     await onFirst((manager) => manager.streams.delete('memory'));
   });
+
+  phase('a member stalls for 15 s', () => memberStalls(cluster));
 
   phase('awkward data comes back from a backup', async () => {
     const [odd, long] = ['données-数据', 'x'.repeat(200)];

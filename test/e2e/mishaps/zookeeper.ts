@@ -3,7 +3,7 @@ import { int, openSession, text, types } from '../../../libs/engines/zookeeper/c
 import type { KubeObject } from '../../../libs/kube/object.ts';
 import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { restoreCopy } from '../lives/copy.ts';
-import { connectionsAreTaken } from './any-engine.ts';
+import { connectionsAreTaken, secretIsDeleted, settingIsRefused } from './any-engine.ts';
 import { ipOf, stage, story, watched } from './story.ts';
 
 story('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) => {
@@ -40,6 +40,16 @@ story('zookeeper', { spec: { config: { maxCnxns: 30 } } }, (cluster, phase) => {
   });
 
   phase('clients take all connections', () => connectionsAreTaken(cluster, 40));
+
+  phase('its Secret is deleted', () => secretIsDeleted(cluster));
+
+  phase('a setting with which ZooKeeper does not start is rolled back', () =>
+    settingIsRefused(
+      cluster,
+      () => cluster.patch({ config: { maxSessionTimeout: 'long' } }),
+      () => cluster.patch({ config: { maxSessionTimeout: null } }),
+    ),
+  );
 
   phase('awkward data comes back from a backup, on every member', async () => {
     const [getAcl, createContainer] = [6, 19];
