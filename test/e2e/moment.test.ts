@@ -132,7 +132,7 @@ describe('back to any moment', { concurrency: true }, () => {
       await written('CREATE TABLE orders (text VARCHAR(99))');
       await written(`INSERT INTO orders VALUES ('before all')`);
       if (directory)
-        for (const { metadata } of watched.pods(name)) {
+        for (const { metadata } of await stage.list('pod', `quorate.io/cluster=${name},quorate.io/member`)) {
           const script = 'mkdir "$0" && chown --reference=/data/db "$0"';
           await stage.kubectl('exec', metadata.name, '-c', container, '--', 'sh', '-c', script, directory);
         }

@@ -84,7 +84,7 @@ story(
     });
 
     phase('its Secret is deleted', async () => {
-      await patch({ tls: {}, password: {} });
+      await patch({ tls: {}, users: [] });
       await until('it has a Secret', () => stage.get('secret', `${cluster.name}-password`));
       await rests(1);
       await secretIsDeleted(cluster);
