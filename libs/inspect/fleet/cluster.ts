@@ -4,31 +4,31 @@ import type { Placement } from '../../members/nodes/survival.ts';
 import type { StandingBlock } from '../../reconciler/blocked.ts';
 import type { Decision } from '../../reconciler/decision.ts';
 
-/** What people are shown of one cluster. */
+/** One cluster, as the CLI and the console show it. */
 export interface ClusterView {
   key: string;
   phase: string;
   wanted: number | undefined;
   version: string;
-  /** The running reason why it is as it is, from conditions that hold, worst first. */
+  /** The conditions that report work or trouble, worst first. */
   notes: Note[];
-  /** Whether it is backed up, and whether a backup was proven, where it asks for that. */
+  /** The backup and drill conditions, if the spec enables them. */
   backups: { type: string; holds: boolean; message: string }[];
-  /** What needs attention some day, and stands in the way of nothing. */
+  /** Problems that need attention, but block nothing. */
   warnings?: string[];
-  /** Available with all members ready, nothing in progress, and the status is about the present spec. */
+  /** Available with all members ready, nothing in progress, and the status is of the current generation. */
   settled: boolean;
-  /** A rule stands in the way of the present spec. */
+  /** The current spec is blocked. */
   blocked: boolean;
   members: MemberView[];
-  /** What the last pass found and decided, where a record of it was seen. */
+  /** The last reconcile, if its record was read. */
   lastPass?: { time: string; reason: string; message: string; steps: string[] };
 }
 
 export interface Note {
   type: string;
   message: string;
-  /** The parts of the message, where it says what blocks the cluster. */
+  /** The parts of the message of `Blocked`. */
   blocked?: StandingBlock;
 }
 
@@ -38,7 +38,7 @@ export interface MemberView {
   ready: boolean;
   /** In one word, e.g. `ready`, `starting`, `Terminating`, `CrashLoopBackOff`, `no pod`. */
   state: string;
-  /** In the engine's own words, e.g. `leader`; empty where nothing is known. */
+  /** The database's own term, e.g. `leader`. Empty if unknown. */
   role: string;
   address: string;
   restarts: number;
@@ -69,10 +69,10 @@ interface PodStatus {
   }[];
 }
 
-/** Conditions that mean work or trouble, in the order in which they matter to a reader. */
+/** Conditions that report work or trouble, most important first. */
 const inProgress = ['Blocked', 'Recovering', 'Upgrading', 'Scaling'];
 
-/** One cluster as it is shown: its resource, those of `pods` that are its own, the roles by pod name. Pure. */
+/** `pods` may include those of other clusters. `roles` is keyed by pod name. Pure. */
 export function viewCluster(
   engine: string,
   resource: KubeObject,
@@ -100,7 +100,7 @@ export function viewCluster(
   const backups = (status.conditions ?? [])
     .filter(({ type }) => ['BackedUp', 'BackedUpContinuously', 'RestoreProven'].includes(type))
     .map(({ type, status: held, message = '' }) => ({ type, holds: held === 'True', message }));
-  // A zone is lost with its node, too, so the first of the two says enough.
+  // If losing a node is fatal, so is losing its zone. One warning is enough.
   const isNodeFatal = status.conditions?.some(
     ({ type, status: held }) => type === 'SurvivesNodeLoss' && held === 'False',
   );
@@ -108,7 +108,7 @@ export function viewCluster(
   const warnings = (status.conditions ?? [])
     .filter(({ type, status: held }) => warned.includes(type) && held === 'False')
     .map(({ message = '' }) => message);
-  // A backup or a restore has no phase; how far it is stands beside the condition for which people wait.
+  // A Backup or Restore has no phase. Its progress is the reason of `Complete`.
   const progress = status.phase || status.conditions?.find(({ type }) => type === 'Complete')?.reason;
   const isCurrent = status.observedGeneration === generation;
   const members = viewMembers(status, own, last?.roles ?? {});

@@ -9,7 +9,7 @@ import type { ClusterState } from './state.ts';
 
 const managedPods = { [labels.managedBy]: labels.managedByValue };
 
-/** Keeps the state as the API says, calling `changed` after every change, until the signal is aborted. */
+/** Keeps `state` current by watches, and calls `changed` after each update, until the signal is aborted. */
 export async function followClusters(
   options: {
     kube: WatchableKube;
@@ -42,7 +42,7 @@ export async function followClusters(
   await Promise.all([...resources, pods()]);
 }
 
-/** Reads the state once; kinds that the API does not serve have no clusters. Throws as `Kube.list` does. */
+/** Reads the state once. A kind without a CRD has no clusters. Throws as `Kube.list` does. */
 export async function readClusters(
   kube: WatchableKube,
   engines: readonly Engine[],
@@ -64,7 +64,7 @@ export async function readClusters(
 
 const servedTimeoutMs = 60_000;
 
-/** Waits until the API serves the kinds of all engines, which the watcher sees to. */
+/** Waits until the watcher has installed the CRDs of all engines. */
 export async function untilServed(
   kube: WatchableKube,
   engines: readonly Engine[],

@@ -11,12 +11,12 @@ export interface DecisionsOptions {
   natsUrl: string;
   kube: string;
   log: Log;
-  /** `last`: the last record of every cluster, however old, and what comes after. */
+  /** `last`: the latest record of every cluster, however old, and all later ones. */
   since: Date | 'last';
   signal: AbortSignal;
 }
 
-/** Who we are for NATS is in the environment, as for the services. */
+/** NATS credentials come from the environment, as for the services. */
 const accessTo = (url: string) => ({
   ...natsAccess(readConfig(natsSettings)),
   url,
@@ -26,7 +26,7 @@ const accessTo = (url: string) => ({
 const retryMs = 1_000;
 const leaveTimeoutMs = 500;
 
-/** Hands every record of a pass on, from `since` on and as they come, until the signal is aborted. */
+/** Streams decision records from `since` until the signal is aborted. */
 export async function followDecisions(
   { natsUrl, kube, log, since, signal }: DecisionsOptions,
   handle: (decision: Decision) => void,
@@ -37,7 +37,7 @@ export async function followDecisions(
     bus = await openBus(natsUrl, log, signal);
     const { connected } = bus;
     while (!signal.aborted) {
-      // After a long partition the client library no longer reads on by itself.
+      // After a long partition, the client library does not resume reading.
       const lost = new AbortController();
       const watching = setInterval(() => connected() || lost.abort(), retryMs);
       try {
@@ -52,20 +52,19 @@ export async function followDecisions(
           if (decision !== undefined) handle(decision);
         }
       } catch (error) {
-        log.debug({ reason: messageOf(error) }, 'the records of passes cannot be read; trying again');
+        log.debug({ reason: messageOf(error) }, 'cannot read decision records; retrying');
       }
       clearInterval(watching);
       await wait(retryMs, signal);
     }
   } catch (error) {
-    // Asked to stop before NATS answered; anything else is a fault of ours.
+    // An abort before NATS responded is expected. Any other error is a bug.
     if (!signal.aborted) throw error;
   } finally {
     if (bus !== undefined) await leave(bus);
   }
 }
 
-/** The records since then, in their order. */
 export async function readDecisions({
   natsUrl,
   kube,
@@ -96,20 +95,20 @@ const openBus = (url: string, log: Log, signal: AbortSignal) =>
 
 const beginAt = (since: Date | 'last') => (since === 'last' ? { lastOnly: true } : { since });
 
-/** Disconnects. A reader has nothing to send, so where NATS goes away in this moment, there is nothing to wait for. */
+/** A reader has nothing to flush, so it does not wait for an unreachable NATS. */
 async function leave(bus: Bus): Promise<void> {
   const closed = bus.close().catch(() => {
-    // It is the connection that failed, and we are done with it.
+    // The connection has failed, and is no longer needed.
   });
   await Promise.race([closed, wait(leaveTimeoutMs)]);
 }
 
-/** `undefined` for what cannot be read: the observer puts it aside and says so. */
+/** `undefined` for an unreadable record, which the observer dead-letters and reports. */
 function parse(payload: string): Decision | undefined {
   try {
     return readDecision(JSON.parse(payload));
   } catch {
-    // A record of a newer version, or no record at all.
+    // A newer format, or not a record.
     return undefined;
   }
 }

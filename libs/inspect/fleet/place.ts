@@ -1,11 +1,11 @@
-/** Where a command finds what it asks. */
+/** The endpoints that a command talks to. */
 export interface Place {
-  /** The id of the kube, as the services name it. */
+  /** The ID of the Kubernetes cluster, as the services name it. */
   kube: string;
-  /** `undefined` in a pod, where the API is asked as its service account. */
+  /** `undefined` in a pod, which uses its service account. */
   kubeconfigPath: string | undefined;
-  /** Where the services look after clusters, if not everywhere; there may be no right to ask for more. */
+  /** The managed namespaces, unless all are. RBAC may forbid reading others. */
   namespaces: readonly string[] | undefined;
-  /** `undefined` where nothing says where the records of passes are. */
+  /** `undefined` if no NATS is configured. */
   natsUrl: string | undefined;
 }

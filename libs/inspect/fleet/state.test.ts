@@ -9,7 +9,7 @@ const engine = app as Engine;
 const names = Array.from({ length: 1000 }, (_, number) => `db${number}`);
 const resourceOf = (name: string) => ({ apiVersion: 'v1', kind: 'App', metadata: { name, uid: name } });
 
-/** Whose records are still known when all resources come, where only these were listed before the records. */
+/** The clusters whose records survive, if only `listed` were known when the records arrived. */
 function keptAfter(listed: string[] | undefined): string[] {
   const state = createClusterState([engine]);
   if (listed) state.resource(engine, { type: 'listed', items: listed.map(resourceOf) });
@@ -23,12 +23,12 @@ function keptAfter(listed: string[] | undefined): string[] {
   return state.clusters().flatMap(({ resource, decision }) => (decision ? [resource.metadata.name] : []));
 }
 
-test('of records that have no resource, only the newest are kept', () => {
+test('only the newest records without a resource are kept', () => {
   const kept = keptAfter(['db0']);
   assert.ok(kept.length <= 201, `${kept.length} are kept`);
   assert.deepEqual([kept[0], ...kept.slice(-100)], ['db0', ...names.slice(-100)]);
 });
 
-test('no record is forgotten before the resources are listed', () => {
+test('no record is dropped before the resources are listed', () => {
   assert.deepEqual(keptAfter(undefined), names);
 });

@@ -6,7 +6,7 @@ import type { Planner } from '../../reconciler/decide.ts';
 import type { Decision } from '../../reconciler/decision.ts';
 import { type ClusterView, viewCluster } from './cluster.ts';
 
-/** What is known of all clusters at present, put together from the API's objects and the records of passes. */
+/** The current state of all clusters, from API objects and decision records. */
 export interface ClusterState {
   resource(engine: Engine, change: Change): void;
   pod(change: Change): void;
@@ -16,16 +16,15 @@ export interface ClusterState {
   views(): ClusterView[];
 }
 
-/** All that is known of one cluster at one moment. */
 export interface KnownCluster {
   engine: string;
   resource: KubeObject;
   pods: KubeObject[];
-  /** The record of its last pass. */
+  /** The record of its last reconcile. */
   decision: Decision | undefined;
 }
 
-/** Of so many records that have no resource, the newest are kept: a record may come before its resource does. */
+/** How many records without a resource are kept. A record may arrive before its resource. */
 const mostStrays = 100;
 
 export function createClusterState(engines: readonly Engine[]): ClusterState {
@@ -53,7 +52,7 @@ export function createClusterState(engines: readonly Engine[]): ClusterState {
       [...objects.values()].map((resource) => {
         const key = keyOf(engine, resource);
         const { decision } = last.get(key) ?? {};
-        // A cluster of an earlier resource of that name is another one.
+        // Ignore a record of a deleted resource with the same name.
         const own = decision?.resource?.uid === resource.metadata.uid ? decision : undefined;
         return { engine, resource, pods: podsOf.get(key) ?? [], decision: own };
       }),
@@ -99,11 +98,10 @@ function follow(objects: Map<string, KubeObject>, change: Change): void {
   else objects.set(nameOf(change.object), change.object);
 }
 
-/** The facts of a pass; `undefined` where it has none, or they are of a version that this engine does not know. */
+/** `undefined` if the record has no facts, or is of another engine version. */
 export const factsOf = ({ version }: Planner, { engine, facts }: Decision): unknown =>
   (engine.version === version && facts) || undefined;
 
-/** The roles that the members had in a pass. */
 export function rolesOf(engine: Planner, decision: Decision): Record<string, string> {
   const facts = factsOf(engine, decision);
   return (facts !== undefined && engine.roles?.(facts)) || {};

@@ -8,7 +8,7 @@ import type { Engine } from '../../reconciler/contract.ts';
 import { applyAsForeseen } from './as-forecast.ts';
 import { foreseeEdit } from './forecast.ts';
 
-/** An edit from three members to five that was shown, and the cluster as it is from then on. */
+/** A forecast edit from three members to five, and its cluster. */
 async function shownEdit() {
   const { key, node, engine, observe } = await clusterOf();
   const { kube, nowMs: now } = node;
@@ -21,7 +21,7 @@ async function shownEdit() {
     found.onLook?.();
     return engine.observe(context);
   };
-  // As a file that was read from the API, and edited.
+  // Like a manifest that was exported from the API and edited.
   const object = { ...resource, spec: { ...(resource['spec'] as object), size: 5 }, status: { size: 3 } };
   const manifest = { engine: { ...engine, observe: looked } as Engine, key, object };
   const { signal } = new AbortController();
@@ -33,13 +33,13 @@ async function shownEdit() {
     node,
     written: () => kube.writes.slice(before),
     apply: () => applyAsForeseen(kube, () => foreseeEdit(looking, manifest), manifest, shown),
-    /** Something is written to the resource, e.g. its status. */
+    /** An unrelated write to the resource. */
     touch: () => kube.patchStatus(type, key.namespace, key.name, { status: { phase: 'Running' } }),
     present: () => kube.get(type, key.namespace, key.name),
   };
 }
 
-test('what was shown is written as kubectl apply does, also where a status came in between', async () => {
+test('a forecast edit is applied like kubectl apply, also after a status update', async () => {
   const { found, written, apply, touch, present } = await shownEdit();
   let looks = 0;
   found.onLook = () => {
@@ -55,7 +55,7 @@ test('what was shown is written as kubectl apply does, also where a status came 
   );
 });
 
-test('nothing is written where something else would be done by then', async () => {
+test('nothing is applied if the forecast has changed', async () => {
   const { node, written, apply } = await shownEdit();
   for (const process of node.running()) if (process.name === 'example-3') process.hiddenTicks = 1;
   await assert.rejects(apply(), (error) => isError(error, 'PLAN_OUTDATED'));

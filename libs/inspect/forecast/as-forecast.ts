@@ -8,10 +8,10 @@ import type { Foreseen } from './forecast.ts';
 import type { Manifest } from './manifest.ts';
 import { forecastLines } from './text.ts';
 
-/** A status that is written in between changes no plan; after so many in a row something else is going on. */
+/** A status update causes a conflict but changes no plan, so the write is retried. */
 const mostTries = 5;
 
-/** Writes an edit, where it would still do the very same that was shown. Throws PLAN_OUTDATED. */
+/** Applies an edit only if its forecast is still the one that was shown. Throws PLAN_OUTDATED. */
 export async function applyAsForeseen(
   kube: Kube,
   foresee: () => Promise<Foreseen>,
@@ -20,7 +20,7 @@ export async function applyAsForeseen(
 ): Promise<void> {
   const { engine, key } = manifest;
   for (let tries = 0; tries < mostTries; tries++) {
-    // Read before the cluster is looked at, so that the write fails where anything of it has changed since.
+    // Read before the forecast, so that the write fails if the resource changes after it.
     const present = await kube.get(resourceTypeOf(engine.resource), key.namespace, key.name);
     const foreseen = await foresee();
     if (!isDeepStrictEqual(forecastLines(foreseen, plain), forecastLines(shown, plain))) break;

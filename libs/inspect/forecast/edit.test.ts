@@ -13,13 +13,13 @@ const resource = (spec: object, metadata: Partial<KubeObject['metadata']> = {}):
   spec,
 });
 
-/** As it stands in the API after `kubectl apply` of `file`. */
+/** The stored object after `kubectl apply` of `file`. */
 const applied = (file: KubeObject, spec: object): KubeObject => {
   const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(file) };
   return resource(spec, { annotations, resourceVersion: '7' });
 };
 
-test('the patch says what the file says, and nothing of what the API has added', () => {
+test("the patch has the file's fields, and none that the API server added", () => {
   const edited = resource({ size: 5 }, { resourceVersion: '3', uid: 'u', labels: { a: 'b' } });
   const present = applied(resource({ size: 3 }), { size: 3, version: '1' });
   assert.deepEqual(applyPatch(edited, present), {
@@ -28,7 +28,7 @@ test('the patch says what the file says, and nothing of what the API has added',
   });
 });
 
-test('notes of Quorate stay as they are, though a file that was read from the API has older ones', () => {
+test("Quorate's annotations are kept, although an exported manifest has older ones", () => {
   const notes = (lastNumber: number) => ({ 'quorate.io/notes': `{"lastNumber":${lastNumber}}` });
   const edited = resource({ size: 3 }, { annotations: { ...notes(3), mine: 'x' } });
   const present = applied(edited, { size: 4 });
@@ -36,7 +36,7 @@ test('notes of Quorate stay as they are, though a file that was read from the AP
   assert.deepEqual(applyPatch(resource({}), present).metadata, { labels: {}, annotations: { mine: null } });
 });
 
-test('what the file said before and does not say any more is removed, at any depth', () => {
+test('fields that were removed from the file are removed, at any depth', () => {
   const before = resource({ size: 3, version: '1', pod: { labels: { a: '1', b: '2' } } });
   const present = applied(before, { size: 3, version: '1', pod: { labels: { a: '1', b: '2', c: '3' } } });
   const edited = resource({ size: 3, pod: { labels: { a: '1' } } });
@@ -47,7 +47,7 @@ test('what the file said before and does not say any more is removed, at any dep
   });
 });
 
-/** Tries an edit of size 3 to size 5 at an API that answers it with this error. */
+/** Dry-runs an edit from size 3 to 5 against an API server that returns this error. */
 async function tryAt(code: ErrorCode) {
   const [engine] = engines;
   assert.ok(engine);
@@ -64,7 +64,7 @@ async function tryAt(code: ErrorCode) {
   );
 }
 
-test('without the right to try an edit, what it makes is put together here; any other refusal is one', async () => {
+test('an edit is merged locally if the dry run is forbidden, and any other error is thrown', async () => {
   const { resource: edited, isTried } = await tryAt('KUBE_FORBIDDEN');
   assert.deepEqual([edited['spec'], isTried], [{ size: 5, version: '1' }, false]);
   for (const code of ['KUBE_REFUSED', 'KUBE_INVALID'] as const)

@@ -10,7 +10,7 @@ import type { Manifest } from './manifest.ts';
 /** A resource as it would be after an edit. */
 export interface Edited {
   resource: KubeObject;
-  /** The API has checked and completed it; if not, that was not allowed. */
+  /** The API server validated and defaulted it. False if RBAC forbids the dry run. */
   isTried: boolean;
 }
 
@@ -18,8 +18,8 @@ type Fields = Record<string, unknown>;
 type Patch = { metadata: Fields; spec: Fields };
 
 /**
- * What `kubectl apply` would make of it, by a dry run: `dryKube` is connected for nothing else. Throws what the API
- * refuses it with. Where only the right to try is missing, the edit is put together here.
+ * A server-side dry run of `kubectl apply`. Throws the API server's rejection. If RBAC forbids the dry run, the edit is
+ * merged locally.
  */
 export async function tryEdit(
   dryKube: Kube,
@@ -53,8 +53,8 @@ function explained(error: unknown, { engine, object }: Manifest): unknown {
 }
 
 /**
- * Writes the edit as `kubectl apply` does, where the resource is still the present one: else KUBE_CONFLICT, or KUBE_EXISTS
- * where there was none.
+ * Applies the edit like `kubectl apply`. Throws KUBE_CONFLICT if `present` is outdated, or KUBE_EXISTS if the resource
+ * was created meanwhile.
  */
 export async function writeEdit(
   kube: Kube,
@@ -70,12 +70,12 @@ export async function writeEdit(
   return kube.patch(type, namespace, name, { ...patch, metadata: { ...metadata, uid, resourceVersion } });
 }
 
-/** The name that `kubectl apply` writes under, so that it and we can go on from each other. */
+/** The same as kubectl's, so that users can alternate between the two. */
 export const fieldManager = 'kubectl-client-side-apply';
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** What the API sets by itself; a file that was read from it has that, too, as it was then. */
+/** Set by the API server. An exported manifest has outdated values. */
 const setByApi = new Set(['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields']);
 
 const notPatched = new Set([
@@ -91,7 +91,7 @@ const notPatched = new Set([
 
 const setByUsers: string[] = [approvalAnnotations.approval, approvalAnnotations.approvedPlan];
 
-/** Without the notes of Quorate, which may be old in such a file: e.g. of which members' numbers are spent. */
+/** Omits Quorate's own annotations, which may be outdated in an exported manifest. */
 export const ownOf = ({ metadata }: Partial<KubeObject>): Record<string, string> =>
   Object.fromEntries(
     Object.entries(metadata?.annotations ?? {}).filter(
@@ -99,7 +99,7 @@ export const ownOf = ({ metadata }: Partial<KubeObject>): Record<string, string>
     ),
   );
 
-/** What is asked for, with the note that `kubectl apply` leaves of it, by which the next one knows what to remove. */
+/** Adds kubectl's last-applied annotation, from which the next apply computes removals. */
 function noted({ key: { namespace, name }, object }: Manifest): KubeObject {
   const { status: _status, ...asked } = object;
   const given = Object.entries(object.metadata).filter(([field]) => !setByApi.has(field));
@@ -110,11 +110,10 @@ function noted({ key: { namespace, name }, object }: Manifest): KubeObject {
 }
 
 /**
- * The merge patch that `kubectl apply` sends: what the file says, and what the file before it said and this one does
- * not any more is removed. Pure.
+ * The merge patch of `kubectl apply`: the file's fields, and `null` for those that only the previous file had. Pure.
  */
 export function applyPatch(object: KubeObject, present: KubeObject | undefined): Patch {
-  // With all that is misspelt, so that the API can refuse it.
+  // Keeps misspelt fields, so that the API server rejects them.
   const meaning = ({ apiVersion, kind, status, metadata, ...rest }: Partial<KubeObject>): Fields => {
     const others = Object.entries(metadata ?? {}).filter(
       ([field]) => !setByApi.has(field) && !notPatched.has(field),

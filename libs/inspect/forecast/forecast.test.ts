@@ -15,7 +15,7 @@ import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 import { foreseeEdit } from './forecast.ts';
 
-/** What is foreseen of a cluster that is looked at, where these members are silent in each look; and how often that was. */
+/** The forecast and the number of polls, given the unresponsive members of each poll. */
 async function foreseenOf(...looks: string[][]) {
   const { key, node, engine, observe } = await clusterOf();
   const { kube, nowMs: now } = node;
@@ -23,7 +23,7 @@ async function foreseenOf(...looks: string[][]) {
   assert.ok(object);
   let looked = 0;
   const looking: Engine['observe'] = (context) => {
-    const silent = looks[looked++] ?? assert.fail('it is looked at once too often');
+    const silent = looks[looked++] ?? assert.fail('it is polled once too often');
     for (const process of node.running()) process.hiddenTicks = silent.includes(process.name) ? 1 : 0;
     return engine.observe(context);
   };
@@ -33,20 +33,19 @@ async function foreseenOf(...looks: string[][]) {
   return { away: forecast.margin?.away, notes, looked };
 }
 
-test('a member that answers only the second time is not silent, and where all answer, they are asked once', async () => {
+test('a member that misses one poll is polled again, and a healthy cluster only once', async () => {
   assert.deepEqual(await foreseenOf([]), { away: [], notes: [], looked: 1 });
   assert.deepEqual(await foreseenOf(['example-3'], []), { away: [], notes: [], looked: 2 });
 });
 
-test('a member that does not answer twice is taken for silent, which is said', async () => {
+test('a member that misses two polls is reported as unresponsive', async () => {
   const { away, notes, looked } = await foreseenOf(['example-3'], ['example-3']);
   assert.deepEqual([away, looked], [['example-3'], 2]);
-  assert.match(notes.join(), /example-3: does not answer/);
+  assert.match(notes.join(), /example-3: does not respond/);
 });
 
 type Told = ReturnType<typeof storyWith>;
 
-/** Redis as it is asked for, in a simulated world. */
 function redisOf(asked: object): Told {
   const spec = redisSpec.parse({ version: '7.0.15', ...asked });
   const likeness = spec.shards === 1 ? groupLikeness() : redisLikeness();
@@ -54,7 +53,7 @@ function redisOf(asked: object): Told {
   return storyWith(redis.connectedTo(likeness.connect, node.nowMs) as Engine, node, spec);
 }
 
-/** The steps that are foreseen for an edit of a cluster that is well, where it is well at the end, too. */
+/** The forecast steps of an edit. The cluster must be healthy before and after. */
 async function stepsFor({ engine, node, nowMs, settle }: Told, edit: object) {
   await settle();
   const { kube } = node;
@@ -72,7 +71,7 @@ async function stepsFor({ engine, node, nowMs, settle }: Told, edit: object) {
   return (step: string) => forecast.steps.flatMap((each) => (each.step === step ? [each.subject ?? ''] : []));
 }
 
-test('Redis: an upgrade hands over each shard once, and what is added gets nodes and slots', async () => {
+test('Redis: an upgrade switches over each shard once, and new shards get nodes and slots', async () => {
   const shards = { shards: 3, replicas: 1 };
   const upgrade = await stepsFor(redisOf(shards), { version: '8.0.2' });
   assert.equal(new Set(upgrade('setImage')).size, 6);
@@ -86,7 +85,7 @@ test('Redis: an upgrade hands over each shard once, and what is added gets nodes
   assert.deepEqual(ofOnePrimary('letLead'), ['example-2']);
 });
 
-test('App: the last member is restarted first, and the last one goes; claims grow', async () => {
+test('App: restarts and scale-in start with the last member, and PVCs are expanded', async () => {
   const spec = appSpec.parse({ image: 'nginx:1', members: 3, storage: { size: '1Gi' } });
   const foreseen = (edit: object) =>
     stepsFor(storyWith(app as Engine, simulatedNode('app', anyProgram()), spec), edit);
@@ -97,7 +96,7 @@ test('App: the last member is restarted first, and the last one goes; claims gro
   assert.deepEqual((await foreseen({ storage: { size: '2Gi' } }))('growClaim'), members);
 });
 
-test('App: a command that is only in the edit is run in no pod', async () => {
+test('App: a command that is only in the edit never runs in a pod', async () => {
   for (const commands of [{}, { role: ['role'], leave: ['leave'] }]) {
     const ran = new Set<string>();
     const node = simulatedNode('app', {

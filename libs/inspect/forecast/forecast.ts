@@ -22,9 +22,9 @@ import type { Manifest } from './manifest.ts';
 export interface Foreseen {
   key: string;
   edit: 'create' | 'change' | 'nothing' | 'delete';
-  /** Of the spec, with the defaults of both. */
+  /** Between the old and new spec, both with defaults. */
   changes: Change[];
-  /** What a reader must know to trust it rightly. */
+  /** Caveats of the forecast. */
   notes: string[];
   forecast: Omit<Forecast, 'blocked'>;
   blocked: StandingBlock | undefined;
@@ -37,13 +37,13 @@ export type Change = Difference & { field: string };
 
 export interface Looking {
   kube: ReadableKube;
-  /** All that is written to it is only tried. */
+  /** All its writes are dry runs. */
   dryKube: Kube;
   now: () => number;
   signal: AbortSignal;
 }
 
-/** Looks at the cluster, and simulates from there on with the edited spec. Changes nothing. */
+/** Observes the cluster, then simulates it with the edited spec. Changes nothing. */
 export async function foreseeEdit(looking: Looking, manifest: Manifest): Promise<Foreseen> {
   const { engine, key } = manifest;
   const unfit = whyUnfit(manifest.object['spec']);
@@ -55,16 +55,15 @@ export async function foreseeEdit(looking: Looking, manifest: Manifest): Promise
   const edit = !present ? 'create' : changes.length > 0 ? 'change' : 'nothing';
   const empty = Object.entries(manifest.object['spec'] ?? {}).filter(([, value]) => value === null);
   const notes = [
-    ...(isTried ? [] : ['the API was not asked whether it takes the edit: there is no right to try']),
+    ...(isTried ? [] : ['the API server has not validated the edit: RBAC forbids a dry run']),
     ...empty.map(
       ([field]) =>
-        `spec.${field} has no value, so it is left out. To turn it on with its defaults, write "${field}: {}"`,
+        `spec.${field} has no value, so it is ignored. To enable it with its defaults, write "${field}: {}"`,
     ),
   ];
   return foresee(looking, { engine, key, present, resource, edit, changes, notes });
 }
 
-/** The same for the deletion of a cluster. */
 export async function foreseeDeletion(looking: Looking, engine: Engine, key: ClusterKey): Promise<Foreseen> {
   const type = resourceTypeOf(engine.resource);
   const present = await looking.kube.get(type, key.namespace, key.name, looking.signal);
@@ -77,7 +76,7 @@ interface Edit {
   engine: Engine;
   key: ClusterKey;
   present: KubeObject | undefined;
-  /** As edited; `undefined` where it is deleted. */
+  /** As edited. `undefined` for a deletion. */
   resource: KubeObject | undefined;
   edit: Foreseen['edit'];
   changes: readonly Difference[];
@@ -118,7 +117,7 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
   const { blocked, ...rest } = found;
   const since = sinceWhen(present, found.reason);
   const away = found.margin?.away ?? [];
-  const silent = `${away.join(', ')}: does not answer; it is assumed that it stays so`;
+  const silent = `${away.join(', ')}: does not respond; the forecast assumes that it stays down`;
   return {
     key: formatKey(key),
     edit,
@@ -130,10 +129,10 @@ async function foresee(looking: Looking, edited: Edit): Promise<Foreseen> {
   };
 }
 
-/** So much CPU time a forecast may take, in seconds. That is enough for some hundred members. */
+/** CPU time limit of a forecast. It is enough for a few hundred members. */
 const mostSeconds = 10;
 
-/** Lets others run between two moments of a simulation, and ends one that takes too long. */
+/** Yields to the event loop between simulation ticks, and enforces the time limit. */
 function withinLimit(signal: AbortSignal): () => Promise<void> {
   const before = process.threadCpuUsage();
   return async () => {
@@ -151,7 +150,7 @@ function approvalOf(engine: Engine, resource: KubeObject, facts: unknown): NonNu
   return { hash, isRequired: requiresApproval(resource), command: approveCommand(engine, resource, hash) };
 }
 
-/** An edit may be half typed, and nobody has applied it: so real pods are given only the commands that they get anyway. */
+/** An edit may be half typed and is not applied yet, so real pods run only the commands of the current spec. */
 function withPresentCommands(
   { commandFields = [] }: Engine,
   edited: KubeObject,
@@ -163,7 +162,7 @@ function withPresentCommands(
   return { ...edited, spec: Object.fromEntries([...fieldsOf(edited, false), ...fieldsOf(present, true)]) };
 }
 
-/** The forecast for a plan by which nothing is ever done. */
+/** The forecast for a plan that never takes a step. */
 function asItIs({ reason, message, status, blocked }: Plan, margin: Margin | undefined): Forecast {
   return {
     margin,
@@ -178,7 +177,7 @@ function asItIs({ reason, message, status, blocked }: Plan, margin: Margin | und
   };
 }
 
-/** Of an edited spec, what the engine understands, its defaults with it; else as it is written. */
+/** The parsed spec with defaults, or the raw spec if it is invalid. */
 function specOf({ resource: { spec } }: Engine, resource: KubeObject | undefined): unknown {
   if (!resource) return undefined;
   const read = spec.safeParse(resource['spec']);
@@ -195,18 +194,18 @@ const statusOf = (resource: KubeObject | undefined) => (resource?.['status'] ?? 
 const conditionOf = (resource: KubeObject | undefined, type: string) =>
   statusOf(resource).conditions?.find((condition) => condition.type === type);
 
-/** Where the workers reach the members and this machine does not, nothing could be foreseen but doom. */
+/** If the workers reach the members but this machine does not, the forecast would be a false outage. */
 function checkSight(present: KubeObject, { status }: Plan): void {
   const here = status?.conditions.find(({ type }) => type === 'Available');
   if (here?.status !== 'False' || conditionOf(present, 'Available')?.status !== 'True') return;
   throw new QuorateError(
     'PLAN_UNFORESEEN',
-    `Quorate finds ${present.metadata.name} available, but its members do not answer here`,
+    `Quorate reports ${present.metadata.name} as available, but its members are unreachable from here`,
   );
 }
 
 function sinceWhen(present: KubeObject | undefined, reason: string): string {
   const condition = conditionOf(present, 'Blocked');
   const isSame = condition?.status === 'True' && condition.reason === reason;
-  return (isSame && statusOf(present).blocked?.since) || 'from when it is applied';
+  return (isSame && statusOf(present).blocked?.since) || 'once it is applied';
 }

@@ -23,7 +23,7 @@ async function keysIn(t: TestContext, text: string): Promise<string[]> {
   return [...manifests.map(({ key }) => formatKey(key)), ...others];
 }
 
-test('all clusters of a file are found, in their namespace or the present one, and other kinds are named', async (t) => {
+test('all clusters of a file are found, in their namespace or the current one, and other kinds are listed', async (t) => {
   const documents = [
     cluster({ name: 'a', namespace: 'own' }),
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c' } },
@@ -33,7 +33,7 @@ test('all clusters of a file are found, in their namespace or the present one, a
   assert.deepEqual(await keysIn(t, text), ['etcd/own/a', 'etcd/present/b', 'etcd/present/c', 'ConfigMap c']);
 });
 
-test('what is no YAML, or holds no cluster, or is not there, is refused with the reason', async (t) => {
+test('a file that is missing, is not YAML or has no cluster is rejected with the reason', async (t) => {
   const refused = (reason: RegExp) => (error: unknown) =>
     isError(error, 'MANIFEST_INVALID') && reason.test(error.message);
   await assert.rejects(keysIn(t, 'a: [1'), refused(/file\.yaml: /));

@@ -6,7 +6,7 @@ import type { KubeObject } from '../../kube/object.ts';
 import { jsonOf, kubectlYaml } from '../../kube/yaml.ts';
 import type { Engine } from '../../reconciler/contract.ts';
 
-/** A custom resource as a person has written it, and whose it is. */
+/** A custom resource as the user wrote it, and its engine. */
 export interface Manifest {
   engine: Engine;
   key: ClusterKey;
@@ -14,8 +14,8 @@ export interface Manifest {
 }
 
 /**
- * The custom resources of these engines in a file of YAML or JSON, `-` for standard input, and what else is in it: it is
- * passed over. Throws MANIFEST_INVALID where it cannot be read or holds none.
+ * Reads the custom resources of these engines from a YAML or JSON file, or from standard input for `-`. `others` names
+ * the skipped documents. Throws MANIFEST_INVALID if the file is unreadable or has no such resource.
  */
 export async function readManifests(
   file: string,
@@ -25,7 +25,7 @@ export async function readManifests(
   return parseManifests(await readText(file), file, namespace, engines);
 }
 
-/** The same of a text; `file` names it in errors. */
+/** `file` is only used in errors. */
 export function parseManifests(
   written: string,
   file: string,
@@ -42,7 +42,7 @@ export function parseManifests(
   throw new QuorateError('MANIFEST_INVALID', `${found}: it holds no ${kinds.join(' and no ')} with a name`);
 }
 
-/** Larger files take minutes to parse. The API server takes no object of more than 3 MiB. */
+/** Larger files take minutes to parse. The API server limits an object to 3 MiB. */
 const mostBytes = 8 << 20;
 
 function documentsIn(written: string, file: string): unknown[] {

@@ -42,34 +42,34 @@ const foreseen: Foreseen = {
     status: undefined,
     simulatedMs: 0,
     reason: 'Healthy',
-    message: 'all well',
+    message: 'healthy',
     marginAtEnd: serve(2, 2),
   },
   blocked: undefined,
 };
 
-test('each step is told with what serves meanwhile, then the narrowest and the end', () => {
+test('each step shows the available members, followed by the lowest fault tolerance and the result', () => {
   assert.deepEqual(forecastLines(foreseen, plain), [
     'etcd/default/a: spec.size 3 → 2',
-    'Now: 3 of 3 serve, 1 can be lost',
+    'Now: 3 of 3 available, 1 can be lost',
     '',
-    '  1.  ScaleIn    2 of 2 serve, 0 can be lost          removeMember: member a-3: too many',
-    '  2.  NotListed  1 of 2 serve, 1 too few (away: a-1)  deletePod: pod a-3: not listed',
+    '  1.  ScaleIn    2 of 2 available, 0 can be lost          removeMember: member a-3: too many',
+    '  2.  NotListed  1 of 2 available, 1 too few (down: a-1)  deletePod: pod a-3: not listed',
     '',
-    'Narrowest: 1 of 2 serve, 1 too few (away: a-1), from step 2 on',
-    'At the end: Healthy: all well; 2 of 2 serve, 0 can be lost',
+    'Lowest fault tolerance: 1 of 2 available, 1 too few (down: a-1), from step 2 on',
+    'At the end: Healthy: healthy; 2 of 2 available, 0 can be lost',
   ]);
 });
 
-test('a blocked edit says the rule, the evidence, since when, and what to do', () => {
-  const blocked = { rule: 'r', evidence: 'e', since: 'from when it is applied', action: 'a' };
+test('a blocked edit shows the rule, the evidence, the start time and the remedy', () => {
+  const blocked = { rule: 'r', evidence: 'e', since: 'once it is applied', action: 'a' };
   const forecast = { ...foreseen.forecast, steps: [], end: 'blocked' as const, reason: 'VersionChange' };
   assert.deepEqual(forecastLines({ ...foreseen, forecast, blocked }, plain).slice(2), [
     'No step would be taken.',
-    'Blocked: VersionChange: all well; 2 of 2 serve, 0 can be lost',
+    'Blocked: VersionChange: healthy; 2 of 2 available, 0 can be lost',
     '  Rule: r',
     '  Evidence: e',
-    '  Since: from when it is applied',
+    '  Since: once it is applied',
     '  What you can do: a',
   ]);
 });

@@ -5,7 +5,7 @@ import type { Paint } from '../text/paint.ts';
 import { align } from '../text/table.ts';
 import type { Foreseen } from './forecast.ts';
 
-/** What an edit would do, for people: each step with what serves meanwhile, and where it ends. Pure. */
+/** A forecast as text: each step with the available members, then the result. Pure. */
 export function forecastLines(foreseen: Foreseen, paint: Paint, wantsHash = false): string[] {
   const { key, edit, changes, notes, forecast, blocked, approval } = foreseen;
   const { steps, margin, marginAtEnd, reason, message, end } = forecast;
@@ -26,7 +26,9 @@ export function forecastLines(foreseen: Foreseen, paint: Paint, wantsHash = fals
     ...notes.map((note) => `${paint('yellow', 'Note')}: ${note}`),
     ...(steps.length > 0 ? ['', ...stepLines(steps, paint), ''] : ['No step would be taken.']),
     ...(narrowest?.margin
-      ? [`Narrowest: ${marginText(narrowest.margin)}, from step ${steps.indexOf(narrowest) + 1} on`]
+      ? [
+          `Lowest fault tolerance: ${marginText(narrowest.margin)}, from step ${steps.indexOf(narrowest) + 1} on`,
+        ]
       : []),
     `${endWord}: ${reason}: ${message}${marginAtEnd ? `; ${marginText(marginAtEnd)}` : ''}`,
     ...(blocked ? blockedLines(blocked).map((line) => `  ${line}`) : []),
@@ -41,7 +43,7 @@ function approvalLines({ isRequired, hash, command }: NonNullable<Foreseen['appr
   return [`${need}. Plan: ${hash}. To approve it:`, `  ${command}`];
 }
 
-/** The first step at which the fewest members can be lost, where that is fewer than now. */
+/** The first step with the lowest fault tolerance, if that is lower than now. */
 export function narrowestOf({ steps, margin }: Foreseen['forecast']): ForecastStep | undefined {
   const narrowest = steps.reduce<ForecastStep | undefined>(
     (least, step) => (spareIn(step) < spareIn(least) ? step : least),
@@ -53,12 +55,12 @@ export function narrowestOf({ steps, margin }: Foreseen['forecast']): ForecastSt
 const spareIn = (step: ForecastStep | undefined): number =>
   step?.margin ? spareOf(step.margin) : Number.POSITIVE_INFINITY;
 
-/** "2 of 3 serve, 0 can be lost (away: example-2)" */
+/** "2 of 3 available, 0 can be lost (down: example-2)" */
 export function marginText(margin: Margin): string {
   const spare = spareOf(margin);
   const rest = spare >= 0 ? `${spare} can be lost` : `${-spare} too few`;
-  const away = margin.away.length > 0 ? ` (away: ${margin.away.join(', ')})` : '';
-  return `${margin.serving} of ${margin.of} serve, ${rest}${away}`;
+  const away = margin.away.length > 0 ? ` (down: ${margin.away.join(', ')})` : '';
+  return `${margin.serving} of ${margin.of} available, ${rest}${away}`;
 }
 
 function stepLines(steps: readonly ForecastStep[], paint: Paint): string[] {

@@ -11,7 +11,7 @@ import {
 } from '../../reconciler/recording.ts';
 import { version } from '../../service/version.ts';
 
-/** Writes a recording, to standard output where the path is `-`; a file is there when it is whole, and not before. */
+/** Writes a recording atomically, or to standard output for `-`. */
 export async function writeRecording(
   path: string,
   header: Omit<RecordingHeader, 'format' | 'exportedAt' | 'quorateVersion'>,
@@ -25,7 +25,7 @@ export async function writeRecording(
   await rename(unfinished, path);
 }
 
-/** Reads a recording. Throws RECORDING_REFUSED where it is none, or not as it was written. */
+/** Throws RECORDING_REFUSED if the file is corrupt or not a recording. */
 export async function readRecording(
   path: string,
 ): Promise<{ header: RecordingHeader; entries: RecordingEntry[] }> {

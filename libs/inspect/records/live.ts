@@ -7,16 +7,16 @@ import { type Decision, readDecision } from '../../reconciler/decision.ts';
 import type { RecordingEntry } from '../../reconciler/recording.ts';
 import { wait } from '../../service/backoff.ts';
 
-/** What the bus keeps of one cluster, or of all clusters of a kube. */
+/** Selects the records of one database cluster, or of a whole Kubernetes cluster. */
 export interface RecordsWanted {
   kube: string;
   key?: ClusterKey;
-  /** Only what was stored from then on; what is left out here is read from the oldest on. */
+  /** Start times. A stream without one is read from its beginning. */
   since?: { events?: Date; decisions?: Date };
   signal: AbortSignal;
 }
 
-/** Entries of a stream as they are stored, one kind after the other. What cannot be read is in DEAD, with the reason. */
+/** Events first, then decisions, each in stored order. Unreadable ones are skipped: the stream DEAD has them. */
 export async function readRecords(bus: Bus, wanted: RecordsWanted): Promise<RecordingEntry[]> {
   const read = sourcesOf(wanted).map(async (source) => {
     const entries: RecordingEntry[] = [];
@@ -27,7 +27,7 @@ export async function readRecords(bus: Bus, wanted: RecordsWanted): Promise<Reco
   return (await Promise.all(read)).flat();
 }
 
-/** The records of passes one by one, however many there are; `undefined` for one that cannot be read. */
+/** Streams the decision records. Yields `undefined` for an unreadable one. */
 export async function* eachDecision(bus: Bus, wanted: RecordsWanted): AsyncGenerator<Decision | undefined> {
   const [, , decisions] = sourcesOf(wanted);
   for await (const message of bus.read({ ...decisions, signal: wanted.signal })) {
@@ -36,13 +36,12 @@ export async function* eachDecision(bus: Bus, wanted: RecordsWanted): AsyncGener
   }
 }
 
-/** The same one by one, for who passes them on and need not hold them all. */
+/** As `readRecords`, in constant memory. */
 export async function* eachRecord(bus: Bus, wanted: RecordsWanted): AsyncGenerator<RecordingEntry> {
   for (const source of sourcesOf(wanted))
     for await (const message of bus.read({ ...source, signal: wanted.signal })) yield* entryOf(message);
 }
 
-/** Whether the bus keeps anything of it. */
 export async function isRecorded(bus: Bus, wanted: RecordsWanted): Promise<boolean> {
   for (const source of sourcesOf(wanted)) {
     const messages = bus.read({ ...source, lastOnly: true, signal: wanted.signal });
@@ -53,7 +52,7 @@ export async function isRecorded(bus: Bus, wanted: RecordsWanted): Promise<boole
 
 const retryMs = 1_000;
 
-/** Hands on every entry that is stored from `from` on, as it comes, until the signal is aborted, outages or not. */
+/** Streams new entries from `from` until the signal is aborted. Survives NATS outages. */
 export async function followRecords(
   bus: Bus,
   wanted: RecordsWanted,
@@ -70,7 +69,7 @@ export async function followRecords(
           for (const entry of entryOf(message)) handle(entry);
         }
       } catch (error) {
-        // The bus itself says when it is away, and comes back by itself.
+        // The bus logs its own outages, and reconnects.
         if (!isError(error, 'BUS_UNREACHABLE')) throw error;
         await wait(retryMs, signal);
       }
@@ -94,7 +93,7 @@ function entryOf({ subject, time, payload }: ReadMessage): RecordingEntry[] {
     if (subject.startsWith('quorate.decisions.')) return [{ decision: readDecision(value) }];
     return [{ event: { subject, storedAt: time.toISOString(), event: value } }];
   } catch (error) {
-    // Whoever consumes it puts it aside in DEAD and says so; here is only what can be told.
+    // The stream's consumer dead-letters and reports it.
     if (isError(error, 'FORMAT_NEWER')) return leftOut(error.message);
     if (error instanceof SyntaxError || isError(error, 'DECISION_UNREADABLE')) return [];
     throw error;
@@ -103,9 +102,9 @@ function entryOf({ subject, time, payload }: ReadMessage): RecordingEntry[] {
 
 const warned = new Set<string>();
 
-/** One newer record must not hide all others, and must not go missing without a word. */
+/** A record of a newer format is skipped with a warning, so that it does not hide the others. */
 function leftOut(why: string): never[] {
-  if (!warned.has(why)) console.error(`Some records are left out: ${why}`);
+  if (!warned.has(why)) console.error(`Some records are skipped: ${why}`);
   warned.add(why);
   return [];
 }

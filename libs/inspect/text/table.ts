@@ -44,7 +44,7 @@ function memberLines(members: readonly MemberView[], paint: Paint): string[] {
   });
 }
 
-/** The conditions that hold; where none does and it is not well yet, what the last pass found. */
+/** The active conditions, or the result of the last reconcile if there are none and the cluster is not healthy yet. */
 function doing({ notes, settled, lastPass }: ClusterView, paint: Paint): string[] {
   if (notes.length > 0) {
     return notes.flatMap(({ type, message, blocked }) => {

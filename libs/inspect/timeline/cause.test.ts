@@ -86,7 +86,7 @@ const scaling = { type: 'Scaling', status: 'True', reason: 'R', message: '' };
 const lines = (records: RecordingEntry[], object: string) =>
   answerLines(whyObject(historyOf('db', records), object), plain);
 
-test('a chain goes back over passes that only waited, to what a person asked for', () => {
+test("a chain of causes skips reconciles that only waited, and ends at the user's edit", () => {
   const records = [
     event(1, 'added', 'db', { spec: { size: 1 } }),
     pass(2, { message: 'made', wokenBy: ['db/1'], steps: [did('createPod', 'db-1')] }),
@@ -102,20 +102,20 @@ test('a chain goes back over passes that only waited, to what a person asked for
     event(15, 'added', 'db-2'),
   ];
   assert.deepEqual(lines(records, 'pod/db-2'), [
-    'pod/db-2 was made at 2026-01-01 00:00:15.000  (uid uid-db-2)',
-    '└─ pass decision at 2026-01-01 00:00:14.000',
+    'pod/db-2 was created at 2026-01-01 00:00:15.000  (uid uid-db-2)',
+    '└─ reconcile decision at 2026-01-01 00:00:14.000',
     '   ├─ did createPod: pod db-2: createPod',
     '   ├─ because Reason: db-2 is made',
-    '   ├─ it found db-2 not among pods',
-    '   └─ after pass decision at 2026-01-01 00:00:11.000, 2 passes later',
+    '   ├─ observed: db-2 has no pod',
+    '   └─ after reconcile decision at 2026-01-01 00:00:11.000, 2 reconciles later',
     '      ├─ did addMember: db-2: added',
     '      ├─ because Reason: more are wanted',
-    '      ├─ it found db-2 not among pods',
-    '      └─ woken by: etcdcluster/db changed at 2026-01-01 00:00:10.000: spec.size 1 → 2',
+    '      ├─ observed: db-2 has no pod',
+    '      └─ triggered by: etcdcluster/db changed at 2026-01-01 00:00:10.000: spec.size 1 → 2',
   ]);
 });
 
-test('a pod that a step deleted has that pass as its cause, and one that nobody of us deleted has not', () => {
+test("a pod's deletion is attributed to a reconcile only if one of its steps deleted the pod", () => {
   const deleted = { metadata: { deletionTimestamp: at(5) } };
   const pod = [
     event(1, 'added', 'db-1'),
@@ -129,13 +129,10 @@ test('a pod that a step deleted has that pass as its cause, and one that nobody 
   assert.equal(ours[0], 'pod/db-1 was deleted at 2026-01-01 00:00:06.000  (uid uid-db-1)');
   assert.equal(ours[2], '   ├─ did deletePod: pod db-1: deletePod');
   const theirs = lines(pod, 'pod/db-1');
-  assert.match(
-    theirs[1] ?? '',
-    /by no step of Quorate, so by a person or another controller; gone at 00:00:06\.000$/,
-  );
+  assert.match(theirs[1] ?? '', /by a user or another controller; gone at 00:00:06\.000$/);
 });
 
-test('that a member ends which a step has removed is no cause of its own', () => {
+test('the exit of a removed member is not a separate cause', () => {
   const ended = { status: { containerStatuses: [{ name: 'etcd', restartCount: 1 }] } };
   const running = { status: { containerStatuses: [{ name: 'etcd', restartCount: 0 }] } };
   const removed: StepRecord = {
@@ -161,16 +158,16 @@ test('that a member ends which a step has removed is no cause of its own', () =>
   ];
   assert.match(
     lines([...pods, ...asked, deletion], 'pod/db-2').join('\n'),
-    /after pass.*\n.*did removeMember/,
+    /after reconcile.*\n.*did removeMember/,
   );
-  // Without that step it ended for a reason of its own.
+  // Without that step, the exit is a cause.
   assert.match(
     lines([...pods, deletion], 'pod/db-2').join('\n'),
-    /woken by: pod\/db-2 changed .*restartCount 0 → 1/,
+    /triggered by: pod\/db-2 changed .*restartCount 0 → 1/,
   );
 });
 
-test('what Kubernetes notes of an eviction is told', () => {
+test('an eviction shows the reason that Kubernetes recorded', () => {
   const conditions = [
     { type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI', message: 'drained' },
   ];
@@ -179,7 +176,7 @@ test('what Kubernetes notes of an eviction is told', () => {
   assert.match(told.join('\n'), /db-1 is being deleted.*\n.*by Kubernetes: EvictionByEvictionAPI: drained/);
 });
 
-test('every incarnation of a name is told, the newest first', () => {
+test('every object that had a name is explained, newest first', () => {
   const other = { metadata: { uid: 'uid-later' } };
   const records = [
     event(1, 'added', 'db-1'),
@@ -194,11 +191,11 @@ test('every incarnation of a name is told, the newest first', () => {
   const told = lines(records, 'pod/db-1');
   assert.deepEqual(
     told.filter((line) => /^pod/.test(line)).map((line) => line.replace(/ at .*uid /, ' ')),
-    ['pod/db-1 was made uid-later)', 'pod/db-1 was deleted uid-db-1)', 'pod/db-1 was made uid-db-1)'],
+    ['pod/db-1 was created uid-later)', 'pod/db-1 was deleted uid-db-1)', 'pod/db-1 was created uid-db-1)'],
   );
   assert.match(
     told.join('\n'),
-    /because Reason: db-1 returns[\s\S]*woken by: pod\/db-1 was deleted at 2026-01-01 00:00:05/,
+    /because Reason: db-1 returns[\s\S]*triggered by: pod\/db-1 was deleted at 2026-01-01 00:00:05/,
   );
 });
 
@@ -207,17 +204,17 @@ test('a chain that has no known root says so', () => {
     pass(14, { message: 'db-2 is made', steps: [did('createPod', 'db-2')] }),
     event(15, 'added', 'db-2'),
   ];
-  assert.match(lines(made, 'pod/db-2').at(-1) ?? '', /└─ what was before that is not kept$/);
+  assert.match(lines(made, 'pod/db-2').at(-1) ?? '', /└─ earlier records have expired$/);
   const rested = [pass(12, { message: 'all well' }), ...made];
   assert.match(
     lines(rested, 'pod/db-2').at(-1) ?? '',
-    /nothing that is recorded: pass decision before it found all well/,
+    /no recorded cause: the earlier reconcile decision found the cluster healthy/,
   );
-  assert.match(lines([event(1, 'added', 'db-2')], 'pod/db-2').at(-1) ?? '', /by no step that is recorded/);
+  assert.match(lines([event(1, 'added', 'db-2')], 'pod/db-2').at(-1) ?? '', /by no recorded step/);
   assert.deepEqual(lines(made, 'pod/db-9'), []);
 });
 
-test('a long history with many ways back is told in a moment, and every pass of it once', () => {
+test('a long history with many converging chains shows each reconcile once', () => {
   const records: RecordingEntry[] = [event(0, 'added', 'db', { spec: { size: 9 } })];
   for (let index = 1; index < 29; index++) {
     const [name, before] = [`db-${index}`, `db-${index - 1}`];
@@ -239,7 +236,7 @@ test('a long history with many ways back is told in a moment, and every pass of 
   }
 });
 
-test('a condition is explained by the first of the passes that said so', () => {
+test('a condition is explained by the first reconcile that set it', () => {
   const failing = { type: 'Available', status: 'False', reason: 'NoQuorum', message: 'one is left' };
   const status = (value: string) => ({ status: { conditions: [{ ...failing, status: value }] } });
   const records = [
@@ -253,8 +250,8 @@ test('a condition is explained by the first of the passes that said so', () => {
   const told = answerLines(whyCondition(historyOf('db', records), 'Available'), plain);
   assert.deepEqual(told.slice(0, 3), [
     'Available became False (NoQuorum: one is left) at 2026-01-01 00:00:07.000',
-    '└─ pass decision at 2026-01-01 00:00:05.000',
+    '└─ reconcile decision at 2026-01-01 00:00:05.000',
     '   ├─ because Reason: one is gone',
   ]);
-  assert.match(told.at(-1) ?? '', /woken by: pod\/db-1 was deleted at 2026-01-01 00:00:04/);
+  assert.match(told.at(-1) ?? '', /triggered by: pod\/db-1 was deleted at 2026-01-01 00:00:04/);
 });

@@ -5,25 +5,25 @@ import type { History, Incarnation } from './history.ts';
 import { type Change, isAsked, isSetback, pluralOf } from './objects.ts';
 import { bareName, type Found, foundOf, namesIn, sawOf } from './subjects.ts';
 
-/** Why something is as it is: a pass that made it so, or something that no pass did, and what was before that. */
+/** A link in a chain of causes: a reconcile, or an external change. */
 export type Cause = PassCause | OutsideCause | UnknownCause;
 
 export interface PassCause {
   type: 'pass';
   decision: string;
   time: string;
-  /** The steps that did it; empty where the pass only said so. */
+  /** Empty if the reconcile only reported it. */
   steps: { step: string; why: string }[];
   reason: string;
   message: string;
   blocked?: Blocked;
-  /** What it saw otherwise than the pass before it, of what it is about. */
+  /** What changed about its subjects since the previous reconcile. */
   saw: Difference[];
-  /** Where in its facts it found what it is about, where none of that was new. */
+  /** Where its subjects occur in the facts, if nothing about them changed. */
   found: Found[];
-  /** How many passes lie between, that found and did nothing of their own. */
+  /** The number of idle reconciles in between. */
   skipped: number;
-  /** Empty where it is told elsewhere in the same answer. */
+  /** Empty if it is shown elsewhere in the same answer. */
   because: Cause[];
 }
 
@@ -35,11 +35,11 @@ export interface OutsideCause {
   change: Change['change'];
   differences: Difference[];
   by?: string;
-  /** What is known of who deleted it. */
+  /** What is known about who deleted it. */
   hint?: string;
-  /** It woke the pass; without that, the pass could see it all the same. */
+  /** It triggered the reconcile. Otherwise the reconcile only observed it. */
   woke?: boolean;
-  /** It is not what led to the pass, but what was asked of the cluster in the meantime. */
+  /** An edit that was made in the meantime, and is not the direct cause. */
   meanwhile?: true;
 }
 
@@ -49,8 +49,8 @@ export interface UnknownCause {
 }
 
 /**
- * What led to a pass: what it is about that changed from outside, or else the pass before it that did something. Of its
- * steps, all that were done are told, or those that are asked for.
+ * The cause of a reconcile is an external change of its subjects, or else the last reconcile that acted. `asked` limits
+ * the steps that are shown.
  */
 export function causeOf(history: History, decision: Decision, asked?: readonly StepRecord[]): PassCause {
   const { plan, error, steps } = decision;
@@ -77,7 +77,7 @@ export function causeOf(history: History, decision: Decision, asked?: readonly S
   };
 }
 
-/** What was worked out already: many ways may lead back to the same pass. */
+/** A cache, because many chains may lead to the same reconcile. */
 const known = new WeakMap<History, Map<string, Cause[]>>();
 
 function once(history: History, name: string, work: () => Cause[]): Cause[] {
@@ -104,14 +104,14 @@ function lookBack(history: History, index: number): Cause[] {
     const isCause = hasDone || outsideOf(history, earlier).length > 0;
     if (isCause) return [{ ...causeOf(history, decision), skipped: index - 1 - earlier }];
     if (isAtRest(decision)) {
-      const words = `nothing that is recorded: pass ${decision.id.slice(0, 8)} before it found all well (${decision.plan?.message})`;
+      const words = `no recorded cause: the earlier reconcile ${decision.id.slice(0, 8)} found the cluster healthy (${decision.plan?.message})`;
       return [{ type: 'unknown', words }];
     }
   }
-  return [{ type: 'unknown', words: 'what was before that is not kept' }];
+  return [{ type: 'unknown', words: 'earlier records have expired' }];
 }
 
-/** What else had been asked of the cluster since it was at rest, beside what led to the pass itself. */
+/** Other edits of the resource since its last steady state. */
 function askedMeanwhile(history: History, index: number): Cause[] {
   const own: Cause[] = [];
   for (let earlier = index - 1; earlier >= 0; earlier--) {
@@ -124,7 +124,6 @@ function askedMeanwhile(history: History, index: number): Cause[] {
   return own;
 }
 
-/** Conditions that mean that something is under way or in the way, of every engine. */
 const underWay = ['Blocked', 'Recovering', 'Upgrading', 'Scaling'];
 
 const isAtRest = ({ plan, approval, steps }: Decision): boolean =>
@@ -133,7 +132,7 @@ const isAtRest = ({ plan, approval, steps }: Decision): boolean =>
   blockedBy({ plan, approval }) === undefined &&
   !plan.status.conditions.some(({ type, status }) => underWay.includes(type) && status === 'True');
 
-/** The changes that a pass was woken by, or could see first, which no step made, of what it is about. */
+/** External changes of a reconcile's subjects that triggered it, or that it observed first. */
 const outsideOf = (history: History, index: number): Cause[] =>
   once(history, `outside ${index}`, () => lookOutside(history, index));
 
@@ -156,11 +155,11 @@ function lookOutside(history: History, index: number): Cause[] {
       cause.type === 'change' && woke ? { ...cause, woke } : cause,
     );
   });
-  // Of one deletion there are two events: that it was asked for, and that it is done.
+  // A deletion has two events: the request and the completion.
   return [...new Map(causes.map((cause) => [JSON.stringify(cause), cause])).values()];
 }
 
-/** Whether it befell a thing that a step has just been about: a member that is removed ends by itself. */
+/** Whether a recent step explains the change. For example, a removed member exits. */
 function isConsequence(history: History, index: number, change: Change): boolean {
   if (change.change === 'deleted' || change.differences.some(({ path }) => path[0] === 'deletion'))
     return false;
@@ -173,27 +172,27 @@ function isConsequence(history: History, index: number, change: Change): boolean
   return false;
 }
 
-/** Whether it is the custom resource itself, and none of the things of its name. */
+/** Whether it is the custom resource itself, and not an object with the same name. */
 const isOf = (history: History, object: string): boolean =>
   object.endsWith(`/${history.cluster}`) && pluralOf(object.split('/')[0] ?? '') === undefined;
 
-/** The change itself, or the pass whose step made it. */
+/** The change itself, or the reconcile whose step made it. */
 function outsideCause(history: History, change: Change, index: number): Cause[] {
   const { uid, object, time } = change;
   const isEnd = change.change === 'deleted' || change.differences.some(({ path }) => path[0] === 'deletion');
   const incarnation = history.incarnations(object).find((each) => each.uid === uid);
   if (isEnd && incarnation) return deletionCause(history, object, incarnation, index);
-  // What a step wrote is the effect of its pass, and no cause of the next.
+  // A step's own write is an effect of its reconcile, not a cause of the next.
   if (change.change === 'added' && incarnation && makerOf(history, incarnation)) return [];
   if (change.by === 'quorate') return [];
   const { differences: found, by } = change;
   return [{ type: 'change', time, object, change: change.change, differences: found, ...(by && { by }) }];
 }
 
-/** Longer than this before a deletion was told of, no step can have asked for it. */
+/** A step that ran longer than this before a deletion event did not cause it. */
 const deletionDelayMs = 10_000;
 
-/** Who deleted it: a step of one of the passes before the given place, or somebody else. */
+/** Who deleted it: a step of a reconcile before the index `before`, or an external actor. */
 export function deletionCause(
   history: History,
   object: string,
@@ -208,7 +207,7 @@ export function deletionCause(
     const isInTime = begunMs <= deletionMs && deletionMs - begunMs < deletionDelayMs;
     return isInTime && history.decisions.indexOf(decision) < before;
   });
-  // The one that made it, where it was short-lived, is not the one that deleted it.
+  // For a short-lived object, the creating step also falls in the window.
   const made = makerOf(history, incarnation);
   const step = steps.findLast(({ record }) => record !== made?.record);
   if (step) return [causeOf(history, step.decision, [step.record])];
@@ -224,7 +223,7 @@ export function deletionCause(
   ];
 }
 
-/** The step that made it, where its making is recorded. */
+/** The step that created it, if recorded. */
 export function makerOf(history: History, { uid, seenAt }: Incarnation) {
   return history.touching(uid).find(({ decision }) => Date.parse(decision.time) <= Date.parse(seenAt));
 }
@@ -233,10 +232,10 @@ function hintOf({ object, deletionAt }: Incarnation, goneAt: string | undefined)
   const { conditions = [] } = (object['status'] ?? {}) as {
     conditions?: { type: string; reason?: string; message?: string }[];
   };
-  // Kubernetes notes on a pod why it ends it, from 1.26 on.
+  // Since 1.26, Kubernetes records on a pod why it terminates it.
   const noted = conditions.find(({ type }) => type === 'DisruptionTarget');
   const who = noted
     ? `by Kubernetes: ${[noted.reason, noted.message].filter(Boolean).join(': ')}`
-    : 'by no step of Quorate, so by a person or another controller';
+    : 'by a user or another controller';
   return goneAt !== undefined && goneAt !== deletionAt ? `${who}; gone at ${goneAt.slice(11, 23)}` : who;
 }

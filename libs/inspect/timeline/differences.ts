@@ -2,19 +2,19 @@ import { isDeepStrictEqual } from 'node:util';
 import { isSameText } from '../../reconciler/secrets.ts';
 import { isTooDeep } from '../../reconciler/spec-limits.ts';
 
-/** A place where two JSON values differ; `before` or `after` is absent where there was or is nothing. */
+/** A place where two JSON values differ. `before` or `after` is absent for an addition or removal. */
 export interface Difference {
-  /** The names of fields, and in lists of named things their names. */
+  /** Field names, and for a list of named items their names. */
   path: string[];
   before?: unknown;
   after?: unknown;
-  /** What belongs to it, e.g. a condition's reason and message. */
+  /** Context, e.g. a condition's reason and message. */
   note?: string;
 }
 
 type Fields = Record<string, unknown>;
 
-/** Fields that change with everything, or with nothing that means anything. */
+/** Fields whose changes are noise. */
 const restless = new Set([
   ...['resourceVersion', 'generation', 'observedGeneration', 'managedFields', 'creationTimestamp', 'uid'],
   ...['lastTransitionTime', 'lastUpdateTime', 'lastProbeTime', 'lastHeartbeatTime', 'startTime', 'startedAt'],
@@ -23,16 +23,14 @@ const restless = new Set([
   ...['kubectl.kubernetes.io/last-applied-configuration', 'disruptedPods', 'deletionGracePeriodSeconds'],
 ]);
 
-/** Whether a field by that name tells a person nothing when it changes. */
 export const isRestless = (name: string): boolean => restless.has(name);
 
-/** By which of their fields the things of a list are told apart, the first that all of them have. */
+/** List items are matched by the first of these fields that all of them have. */
 const identities = ['name', 'type', 'id', 'ip', 'port'];
 
 /**
- * Where two JSON values differ, sorted by path. Things of a list are compared with those of the same name, so that
- * one more does not shift the rest. Answers of an observation are taken for what was answered, and texts of JSON for
- * what they say. Pure.
+ * The differences of two JSON values, sorted by path. List items are matched by name, so that an insertion does not
+ * shift the rest. An `Answer` is unwrapped, and a JSON string is parsed. Pure.
  */
 export function differences(before: unknown, after: unknown, path: string[] = []): Difference[] {
   const [one, other] = listed(readable(before), readable(after));
@@ -44,7 +42,7 @@ export function differences(before: unknown, after: unknown, path: string[] = []
   return names.flatMap((name) => differences(left[name], right[name], [...path, name]));
 }
 
-/** Where a list begins or ends to be, as an empty one before or after. */
+/** Treats a missing list as empty. */
 function listed(one: unknown, other: unknown): [unknown, unknown] {
   if (one === undefined && Array.isArray(other)) return [[], other];
   if (other === undefined && Array.isArray(one)) return [one, []];
@@ -57,14 +55,14 @@ const difference = (path: string[], before: unknown, after: unknown): Difference
   ...(after !== undefined && { after }),
 });
 
-/** What an answer says (`Answer` in libs/reconciler/contract.ts), and what a text of JSON says. */
+/** Unwraps an `Answer` (libs/reconciler/contract.ts), and parses a JSON string. */
 export function readable(value: unknown): unknown {
   if (typeof value === 'string' && value.startsWith('{')) {
     try {
       const said: unknown = JSON.parse(value);
       return isTooDeep(said) ? value : said;
     } catch {
-      // It only looks like JSON, and is compared as the text it is.
+      // It only looks like JSON.
       return value;
     }
   }
@@ -74,12 +72,12 @@ export function readable(value: unknown): unknown {
 
 export const unanswered = 'no answer: ';
 
-/** Whether this is what `readable` makes of an answer that failed. */
+/** Whether `readable` produced this from a failed `Answer`. */
 export function noAnswer(value: unknown): value is string {
   return typeof value === 'string' && value.startsWith(unanswered);
 }
 
-/** The named parts of a value, where the other can be compared part by part. */
+/** The value's parts by name, if both values can be compared part by part. */
 function fieldsOf(value: unknown, other: unknown): Fields | undefined {
   if (isFields(value) && isFields(other)) return value;
   if (!Array.isArray(value) || !Array.isArray(other)) return undefined;
@@ -91,7 +89,7 @@ function fieldsOf(value: unknown, other: unknown): Fields | undefined {
   return Object.fromEntries(value.map((item) => [nameIn(item, identity), item]));
 }
 
-/** Names of things that have none yet are empty texts, and tell nothing apart. */
+/** An empty name identifies nothing. */
 function nameIn(item: Fields, identity: string): string | undefined {
   const name = item[identity];
   return typeof name === 'string' || typeof name === 'number' ? String(name) || undefined : undefined;

@@ -3,10 +3,10 @@ import { type Difference, isFields, noAnswer, unanswered } from './differences.t
 import { clock, stepWords } from './lines.ts';
 import { type Change, pluralOf } from './objects.ts';
 import { bareName } from './subjects.ts';
-import { cut, fold, shown } from './text.ts';
+import { cut, evidenceBeyond, fold, isInSteps, shown } from './text.ts';
 import type { Pass, StoryEntry } from './timeline.ts';
 
-/** The story for people first: a sentence for each fact that matters, and none for what follows from another. Pure. */
+/** The default output of `quorate events`: one sentence per significant fact. Pure. */
 
 export const factLines = (entry: StoryEntry, paint: Paint): string[] =>
   factsIn(entry, paint).map((fact) => `${paint('dim', clock(entry.time))}  ${fact}`);
@@ -37,22 +37,22 @@ function changeFacts(change: Change, paint: Paint): string[] {
   return [...new Set(facts)];
 }
 
-/** A field of the spec, as its author knows it. */
 const fieldOf = (path: string[]): string => path.slice(1).join('.');
 
-/** Conditions of which it is good that they hold. */
+/** Conditions for which True is good. */
 const wished = /^(Available|SpecApplied|BackedUp.*|RestoreProven|Complete)$/;
 
 function conditionFacts({ path, before, after, note }: Difference, paint: Paint): string[] {
   const [, part, type = '', deeper] = path;
   const holds = after === 'True';
   if (part !== 'conditions' || deeper !== undefined || (!holds && before !== 'True')) return [];
-  const message = note?.includes(': ') ? note.slice(note.indexOf(': ')) : '';
+  // The reconcile that set Blocked has printed its message.
+  const message = type !== 'Blocked' && note?.includes(': ') ? note.slice(note.indexOf(': ')) : '';
   const colour = holds === wished.test(type) ? 'green' : 'yellow';
   return [`${paint(colour, `is ${holds ? '' : 'no longer '}${type}`)}${message}`];
 }
 
-/** Of a pod, a claim, a service or a budget. */
+/** For a pod, PVC, Service or PDB. */
 function partFacts({ path, before, after }: Difference, paint: Paint): string[] {
   const [parent, last] = path.slice(-2);
   if (last === 'Ready') {
@@ -60,11 +60,11 @@ function partFacts({ path, before, after }: Difference, paint: Paint): string[] 
     return before === 'True' ? [paint('yellow', 'is no longer ready')] : [];
   }
   if (last === 'restartCount') return [paint('yellow', 'was restarted')];
-  if (last === 'image' && path[0] === 'spec') return [`has the image ${shown(after)} now`];
+  if (last === 'image' && path[0] === 'spec') return [`now has the image ${shown(after)}`];
   if (last === 'phase' && (after === 'Failed' || after === 'Lost')) return [paint('red', `is ${after}`)];
   if (parent !== 'state' || !isFields(after)) return [];
-  if (last === 'terminated') return [paint('yellow', `ended with exit code ${shown(after['exitCode'])}`)];
-  return last === 'waiting' ? [paint('yellow', `waits: ${shown(after['reason'])}`)] : [];
+  if (last === 'terminated') return [paint('yellow', `exited with code ${shown(after['exitCode'])}`)];
+  return last === 'waiting' ? [paint('yellow', `is waiting: ${shown(after['reason'])}`)] : [];
 }
 
 function passFacts(pass: Pass, paint: Paint): string[] {
@@ -73,13 +73,15 @@ function passFacts(pass: Pass, paint: Paint): string[] {
     missing === undefined ? [] : [paint('yellow', `${missing} of the records of ${worker} are missing here`)];
   if (same) return lost;
   const steps = pass.steps.filter(({ outcome }) => outcome === 'done' || outcome === 'failed');
-  const isNews = !still && message !== error?.message && !steps.some(({ why }) => why === message);
+  const isNews = !still && message !== error?.message && !isInSteps(message, steps);
   const held = blocked && !still;
   return [
     ...lost,
     ...answerFacts(pass.saw ?? [], paint),
     ...(isNews ? [`${paint('cyan', reason)}: ${message}`] : []),
-    ...(held ? [`${paint('red', 'blocked')}, because ${blocked.rule}: ${blocked.evidence}`] : []),
+    ...(held
+      ? [`${paint('red', 'blocked')}, because ${blocked.rule}${evidenceBeyond(message, blocked)}`]
+      : []),
     ...(held ? [`what you can do: ${blocked.action}`] : []),
     ...fold(
       steps.map(({ detail, ...step }) =>
@@ -93,7 +95,7 @@ function passFacts(pass: Pass, paint: Paint): string[] {
   ];
 }
 
-/** Who has fallen silent, and who answers again. The second name in the path of what a member said is its own. */
+/** Members that stopped or resumed responding. The second element of a path is the member's name. */
 function answerFacts(saw: readonly Difference[], paint: Paint): string[] {
   const said = saw.filter(
     ({ path, before, after }) => path[0] === 'members' && before !== undefined && after !== undefined,
@@ -102,7 +104,7 @@ function answerFacts(saw: readonly Difference[], paint: Paint): string[] {
     const name = paint('bold', member);
     const failed = differences.find(({ before, after }) => noAnswer(after) && !noAnswer(before));
     if (failed)
-      return `${name} ${paint('yellow', 'gives no answer')}: ${cut(String(failed.after).slice(unanswered.length))}`;
+      return `${name} ${paint('yellow', 'does not respond')}: ${cut(String(failed.after).slice(unanswered.length))}`;
     const isBack = differences.some(({ before, after }) => noAnswer(before) && !noAnswer(after));
     return isBack ? `${name} ${paint('green', 'answers')}` : [];
   });

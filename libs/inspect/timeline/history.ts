@@ -5,39 +5,38 @@ import type { RecordingEntry } from '../../reconciler/recording.ts';
 import { type Change, changeOf } from './objects.ts';
 import { inOrder } from './timeline.ts';
 
-/** One object under a name, from its making to its end. */
+/** One object, from its creation to its deletion. Several may have the same name. */
 export interface Incarnation {
   uid: string;
-  /** As its last event told it. */
+  /** As of its last event. */
   object: KubeObject;
-  /** When it was first told of; what is kept may begin later than the object. */
+  /** The time of its first retained event. */
   seenAt: string;
-  /** The event that told of its making is kept. */
+  /** Its creation event is retained. */
   isWhole: boolean;
-  /** When its deletion was first told of: asked for, or done. */
+  /** The time of the first event that shows its deletion, requested or complete. */
   deletionAt?: string;
   goneAt?: string;
 }
 
-/** A step that was done, and the pass it belongs to. */
 export interface DoneStep {
   decision: Decision;
   record: StepRecord;
 }
 
-/** The records of one cluster, to be asked for causes. */
+/** The records of one cluster, indexed for finding causes. */
 export interface History {
   /** The name of the cluster's custom resource. */
   cluster: string;
   decisions: readonly Decision[];
   changes: readonly Change[];
-  /** Those of an object by its name, e.g. `pod/example-1`, oldest first. */
+  /** By name, e.g. `pod/example-1`, oldest first. */
   incarnations(object: string): Incarnation[];
   /** The steps that touched the object, oldest first. */
   touching(uid: string): DoneStep[];
 }
 
-/** Puts the records of one cluster in order. Events that were delivered again never happened, and are left out. */
+/** Redelivered events are omitted, because they are not new changes. */
 export function historyOf(cluster: string, records: readonly RecordingEntry[]): History {
   const ordered = inOrder(records);
   const decisions = ordered.flatMap((entry) => ('decision' in entry ? [entry.decision] : []));

@@ -1,22 +1,22 @@
 import type { StepRecord } from '../../reconciler/decision.ts';
 import type { Colour, Paint } from '../text/paint.ts';
 import type { Change } from './objects.ts';
-import { fold, phrase, phrases } from './text.ts';
+import { observations } from './observations.ts';
+import { fold, isInSteps, phrase } from './text.ts';
 import type { Pass, StoryEntry } from './timeline.ts';
 
-/** The story as lines of text: a column of times, what it is about, and what happened. Pure. */
+/** The detailed output of `quorate events`. Pure. */
 
 const labelWidth = 8;
 const indent = ' '.repeat('00:00:00.000    '.length);
-/** Where the texts of a pass begin. */
+/** The column at which a reconcile's details start. */
 export const hangingIndent = indent.length + labelWidth + 2;
 
-/** The lines of an entry; none where there is nothing worth a line. */
 export function entryLines(entry: StoryEntry, paint: Paint): string[] {
   return entry.type === 'change' ? changeLines(entry, paint) : passLines(entry, paint);
 }
 
-/** The day, where it is another than that of the entry before: times in lines are those of the day. */
+/** A date line whenever the day changes, because entries show only the time. */
 export function dayLine(before: string | undefined, time: string, paint: Paint): string[] {
   const day = time.slice(0, 10);
   return before?.slice(0, 10) === day ? [] : [paint('dim', `${day} (times in UTC)`)];
@@ -24,7 +24,6 @@ export function dayLine(before: string | undefined, time: string, paint: Paint):
 
 export const clock = (time: string): string => time.slice(11, 23);
 
-/** An id as it is shown: what makes it unique here is in its first letters. */
 export const shortId = (id: string): string => id.slice(0, 8);
 
 export const changeColour: Record<Change['change'], Colour> = {
@@ -34,7 +33,7 @@ export const changeColour: Record<Change['change'], Colour> = {
 };
 
 function changeLines(change: Change, paint: Paint): string[] {
-  const words = fold(phrases(change.differences)).join('; ');
+  const words = fold(change.differences.map(phrase)).join('; ');
   if (change.redeliveryOf !== undefined)
     return [`${clock(change.time)}  ${paint('bold', change.object)} ${change.change} (delivered again)`];
   if (change.change === 'modified' && words === '') return [];
@@ -47,8 +46,9 @@ function changeLines(change: Change, paint: Paint): string[] {
 
 function passLines(pass: Pass, paint: Paint): string[] {
   const { time, decision, worker, reason, message, saw = [], steps, still, error, blocked, missing } = pass;
-  const name = paint('bold', `pass ${shortId(decision)}`);
+  const name = paint('bold', `reconcile ${shortId(decision)}`);
   const what = still && steps.length === 0 ? paint('dim', `still ${reason}`) : paint(colourOf(pass), reason);
+  const observed = observations(saw);
   const took = paint('dim', `  (${worker}, ${Math.round(pass.durationMs)} ms)`);
   const row = (label: string, text: string) => `${indent}${paint('dim', label.padEnd(labelWidth))}  ${text}`;
   return [
@@ -56,13 +56,13 @@ function passLines(pass: Pass, paint: Paint): string[] {
     ...(missing === undefined
       ? []
       : [row('missing', paint('yellow', `${missing} of the records of ${worker} before this one`))]),
-    row('woken', wokenWords(pass)),
-    ...(saw.length > 0 ? [row('saw', fold(phrases(saw)).join('; '))] : []),
-    ...(still && steps.length === 0 ? [] : [row('because', message)]),
+    row('trigger', wokenWords(pass)),
+    ...(observed.length > 0 ? [row('observed', fold(observed).join('; '))] : []),
+    ...((still && steps.length === 0) || isInSteps(message, steps) ? [] : [row('because', message)]),
     ...(blocked
       ? [
           row('blocked', `rule: ${blocked.rule}`),
-          row('', `evidence: ${blocked.evidence}`),
+          ...(message.includes(blocked.evidence) ? [] : [row('', `evidence: ${blocked.evidence}`)]),
           row('', `what you can do: ${blocked.action}`),
         ]
       : []),
@@ -81,15 +81,15 @@ function colourOf({ error, blocked, steps }: Pass): Colour {
   return steps.some(({ outcome }) => outcome === 'done') ? 'green' : 'yellow';
 }
 
-/** What woke it; the changes themselves stand above it in the story, so the first words of each will do. */
+/** The changes are listed in full above, so their first words suffice. */
 function wokenWords({ wokenBy }: Pass): string {
-  if (wokenBy.length === 0) return 'by the clock: the pass before had asked for another one';
+  if (wokenBy.length === 0) return 'requeued by the previous reconcile';
   const byObject = Map.groupBy(wokenBy, ({ event, object }) => {
-    if (event.startsWith('resync/')) return 'the waking of every cluster, after Redis lost what was due';
-    if (event.startsWith('record/'))
-      return 'a record that was stored late, maybe after those of later passes';
-    if (event.startsWith('look/')) return `a look: ${event.slice('look/'.length)} did not answer as before`;
-    return object ?? 'an event that is not kept';
+    if (event.startsWith('resync/')) return 'a resync of all clusters, after Redis lost its tasks';
+    if (event.startsWith('record/')) return 'a record that was stored late, possibly after newer ones';
+    if (event.startsWith('look/'))
+      return `a health poll: the response of ${event.slice('look/'.length)} changed`;
+    return object ?? 'an expired event';
   });
   const items = [...byObject].map(([name, wakes]) => {
     const told = wakes.flatMap(({ change, words = [] }) =>
@@ -124,11 +124,12 @@ export function stepWords({ step, why, outcome, detail }: StepRecord, paint: Pai
   return `${paint(colour, mark)} ${step}: ${why}${told ?? ''}`;
 }
 
-/** Passes in a row that found the same as the one before them. */
+/** Collapses consecutive reconciles that changed nothing. */
 export function sameLines(passes: readonly Pass[], paint: Paint): string[] {
   const [first, last] = [passes[0], passes.at(-1)];
   if (first === undefined || last === undefined) return [];
   const until = first.time.slice(0, 10) === last.time.slice(0, 10) ? clock(last.time) : last.time;
-  const words = passes.length === 1 ? 'one more pass' : `${passes.length} more passes until ${until}`;
+  const words =
+    passes.length === 1 ? 'one more reconcile' : `${passes.length} more reconciles until ${until}`;
   return [paint('dim', `${clock(first.time)}  ${words}, nothing changed`)];
 }

@@ -2,7 +2,7 @@ import type { EventEnvelope } from '../../bus/envelope.ts';
 import type { KubeObject } from '../../kube/object.ts';
 import { type Difference, differences, isRestless } from './differences.ts';
 
-/** What an event says in words: what of its object changed, and who did it. */
+/** What an event changed in its object, and who did it. */
 export interface Change {
   type: 'change';
   time: string;
@@ -10,17 +10,17 @@ export interface Change {
   object: string;
   uid: string;
   change: 'added' | 'modified' | 'deleted';
-  /** The event's id, by which passes say what woke them. */
+  /** The event's ID, as in a record's `wokenBy`. */
   event: string;
-  /** Who wrote it last, where Kubernetes says so. */
+  /** The last field manager, if known. */
   by?: string;
-  /** The id of the event that this one repeats, where it was delivered again. */
+  /** The ID of the original event, if this is a redelivery. */
   redeliveryOf?: string;
-  /** What changed that means something; empty where it was only times and counters. */
+  /** Empty if only timestamps and counters changed. */
   differences: Difference[];
 }
 
-/** How kubectl calls the kinds, shortest first, and how their paths do. */
+/** kubectl's names for each kind, and its plural in API paths. */
 const kinds: Record<string, { short: string[]; plural: string }> = {
   Pod: { short: ['pod', 'po'], plural: 'pods' },
   PersistentVolumeClaim: { short: ['pvc', 'persistentvolumeclaim'], plural: 'persistentvolumeclaims' },
@@ -33,21 +33,21 @@ const kinds: Record<string, { short: string[]; plural: string }> = {
 export const nameOf = ({ kind, metadata }: KubeObject): string =>
   `${kinds[kind]?.short[0] ?? kind.toLowerCase()}/${metadata.name}`;
 
-/** The same from the kind as in API paths. */
+/** As `nameOf`, from the plural in API paths. */
 export function shownName(resource: string, name: string): string {
   const kind = Object.values(kinds).find(({ plural }) => plural === resource);
   return `${kind?.short[0] ?? resource}/${name}`;
 }
 
-/** The kind as in API paths, e.g. `pods`, from any of the words that kubectl takes; `undefined` for another word. */
+/** The plural, e.g. `pods`, for any name that kubectl accepts. */
 export function pluralOf(word: string): string | undefined {
   return Object.values(kinds).find(({ short, plural }) => plural === word || short.includes(word))?.plural;
 }
 
-/** Conditions of pods that follow from `Ready`, or lead to it and are no news. */
+/** Pod conditions that add nothing to `Ready`. */
 const derived = new Set(['ContainersReady', 'Initialized', 'PodReadyToStartContainers']);
 
-/** What an event tells, compared with the object as the event before it told. Pure. */
+/** Compares an event with the object's previous state. Pure. */
 export function changeOf(event: EventEnvelope, previous: KubeObject | undefined): Change {
   const { data, id, time, changedby, redeliveryof } = event;
   const change = event.type.slice('io.quorate.kube.'.length) as Change['change'];
@@ -66,9 +66,9 @@ export function changeOf(event: EventEnvelope, previous: KubeObject | undefined)
   };
 }
 
-/** Of an object that appears: what a person asked for, which is in resources alone. */
+/** For an object with no previous state. Only a custom resource shows its spec. */
 function begun({ data, type }: EventEnvelope): Difference[] {
-  // A node is told of only when it has changed.
+  // A node has events only when it changes.
   if (data.kind === 'Node' && type === 'io.quorate.kube.modified')
     return differences({}, { ...(data['spec'] as object), ...(data['status'] as object) });
   const isAsked = type === 'io.quorate.kube.added' && kinds[data.kind] === undefined;
@@ -94,7 +94,7 @@ const statusOf = (object: KubeObject) =>
   (object['status'] ?? {}) as { conditions?: Condition[]; placement?: object };
 
 function withoutConditions(object: KubeObject): object {
-  // The placement follows from the pods, which tell of their own changes.
+  // The placement follows from the pods, which have their own events.
   const { conditions, placement, ...status } = statusOf(object);
   return { ...object, status };
 }
@@ -102,12 +102,12 @@ function withoutConditions(object: KubeObject): object {
 const conditionsOf = (object: KubeObject) =>
   new Map((statusOf(object).conditions ?? []).map((condition) => [condition.type, condition]));
 
-/** Conditions that turned or have another reason; when, and with which numbers, follows from the rest. */
+/** Conditions whose status or reason changed. */
 function turned(before: Map<string, Condition>, after: Map<string, Condition>): Difference[] {
   return [...after.values()].flatMap(({ type, status, reason, message }): Difference[] => {
     const path = ['status', 'conditions', type];
     const was = before.get(type);
-    // What has never held before is no news while it does not hold.
+    // A new condition that is not True is noise.
     if (derived.has(type) || (was === undefined && status !== 'True')) return [];
     const note = [reason, message].filter(Boolean).join(': ');
     const told = note === '' ? {} : { note };
@@ -119,7 +119,9 @@ function turned(before: Map<string, Condition>, after: Map<string, Condition>): 
   });
 }
 
-/** Of those who wrote in the same second, the one who can have written this; nobody where that is not certain. */
+/**
+ * Of the field managers that wrote in the same second, those that can have made this change. `undefined` if uncertain.
+ */
 function authorOf(changedBy: string | undefined, found: Difference[]): string | undefined {
   const inStatus = found.filter(({ path }) => path[0] === 'status').length;
   const isMixed = inStatus > 0 && inStatus < found.length;
@@ -130,11 +132,11 @@ function authorOf(changedBy: string | undefined, found: Difference[]): string | 
   return fitting.map(([name]) => name).join(', ') || undefined;
 }
 
-/** A person's wish: the resource appears, goes, or has another spec. */
+/** A user created, deleted or edited the resource. */
 export const isAsked = ({ change, differences: found }: Change): boolean =>
   change !== 'modified' || found.some(({ path }) => path[0] === 'spec' || path[0] === 'deletion');
 
-/** What takes something away: that a thing comes up is what passes wait for, and not what they are woken for. */
+/** A loss or failure. Progress is not a cause, because reconciles merely wait for it. */
 export function isSetback({ change, differences: found }: Change): boolean {
   if (change !== 'modified') return change === 'deleted';
   return found.some(({ path, after }) => {

@@ -2,20 +2,20 @@ import type { Decision } from '../../reconciler/decision.ts';
 import { type Difference, differences, isFields, isRestless, readable } from './differences.ts';
 import type { Change } from './objects.ts';
 
-/** What a pass is about, and what its facts say about that. Pure. */
+/** The subjects of a reconcile, and what its facts say about them. Pure. */
 
 export interface Found {
   name: string;
-  /** In which parts of the facts it was. */
+  /** The parts of the facts that contain it. */
   among: string[];
-  /** In which lists of the facts it was not. */
+  /** The lists of the facts that lack it. */
   notAmong: string[];
 }
 
 /** `example-1` of `pod/example-1` */
 export const bareName = ({ object }: Pick<Change, 'object'>): string => object.slice(object.indexOf('/') + 1);
 
-/** The members and objects that a pass is about; what is called as the cluster itself says too little. */
+/** The subjects of a reconcile. The cluster's own name is omitted, because many objects share it. */
 export function namesIn(cluster: string, { plan, steps }: Decision): string[] {
   const names = [...(plan?.about ?? []), ...steps.flatMap(({ subject }) => subject ?? [])];
   return [...new Set(names)].filter((name) => name !== cluster).sort();
@@ -27,7 +27,6 @@ interface Part {
   names: string[];
 }
 
-/** The named things in each part of the facts. */
 function partsOf(facts: unknown): Part[] {
   return Object.entries((facts ?? {}) as Record<string, unknown>).flatMap(([part, value]): Part[] => {
     const things = readable(value);
@@ -39,7 +38,7 @@ function partsOf(facts: unknown): Part[] {
   });
 }
 
-/** What of what it names a pass saw otherwise than the one before. */
+/** What changed about the spec and these subjects between two reconciles. */
 export function sawOf(before: Decision, after: Decision, names: readonly string[]): Difference[] {
   const found = [
     ...differences(before.spec, after.spec, ['spec']),
@@ -49,7 +48,6 @@ export function sawOf(before: Decision, after: Decision, names: readonly string[
   return found.filter((each) => isNamed(each) && !each.path.some(isRestless));
 }
 
-/** In which parts of the facts each name is found, and in which lists it is not. */
 export function foundOf({ facts }: Decision, names: readonly string[]): Found[] {
   const parts = partsOf(facts);
   return names.map((name) => ({

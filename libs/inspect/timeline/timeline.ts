@@ -6,24 +6,24 @@ import type { RecordingEntry } from '../../reconciler/recording.ts';
 import { type Difference, differences, isRestless } from './differences.ts';
 import { type Change, changeOf } from './objects.ts';
 
-/** What one pass saw, decided and did. */
+/** What one reconcile observed, decided and did. */
 export interface Pass {
   type: 'pass';
   time: string;
   decision: string;
   worker: string;
   engine: { name: string; version: number };
-  /** What woke it, as far as the events are known; empty where the clock did. */
+  /** Its triggers. Empty if it was requeued. */
   wokenBy: { event: string; object?: string; words?: Difference[]; change?: Change['change'] }[];
-  /** What it saw otherwise than the pass before it; absent where none before it is known. */
+  /** What changed since the previous reconcile. Absent for the first. */
   saw?: Difference[];
   reason: string;
   message: string;
-  /** The situation is the one of the pass before. */
+  /** The situation is unchanged. */
   still: boolean;
-  /** It saw, decided and came to all that the pass before had, and did nothing. */
+  /** It repeated the previous reconcile, and did nothing. */
   same: boolean;
-  /** How many records of this worker should stand before it and do not, where any were lost. */
+  /** The number of this worker's records that were lost before this one. */
   missing?: number;
   blocked?: Blocked;
   repeats?: NonNullable<Decision['repeats']>;
@@ -34,18 +34,18 @@ export interface Pass {
 
 export type StoryEntry = Change | Pass;
 
-/** Returns what tells each record of a cluster, given in the order of their times, as a part of its story. */
+/** Returns a function that turns a cluster's records, in time order, into timeline entries. */
 export function createTeller(): (record: RecordingEntry) => StoryEntry[] {
-  /** By subject, the object as the last event told it. */
+  /** The latest object by subject. */
   const objects = new Map<string, KubeObject>();
   const changes = new Map<string, Change>();
-  /** By worker, the number of its last record. */
+  /** The latest sequence number by worker. */
   const numbers = new Map<string, number>();
   let last: Decision | undefined;
 
   const takeEvent = (subject: string, payload: object): StoryEntry[] => {
     const read = parseEvent(JSON.stringify(payload));
-    // The bus puts aside what is no event of ours, with the reason.
+    // The bus dead-letters invalid events.
     if (!read.ok) return [];
     const { event } = read;
     const previous = objects.get(subject);
@@ -58,7 +58,7 @@ export function createTeller(): (record: RecordingEntry) => StoryEntry[] {
 
   const takeDecision = (decision: Decision): Pass => {
     const { worker, sequence = 0 } = decision;
-    // A number that is not higher is one of a new process, which begins at 1.
+    // A restarted worker begins at 1 again.
     const missing = Math.max(0, sequence - 1 - (numbers.get(worker) ?? sequence));
     numbers.set(worker, sequence);
     const pass = passOf(decision, last, changes);
@@ -70,13 +70,12 @@ export function createTeller(): (record: RecordingEntry) => StoryEntry[] {
     'event' in record ? takeEvent(record.event.subject, record.event.event) : [takeDecision(record.decision)];
 }
 
-/** What a pass saw otherwise than the one before. */
 const seen = (before: Decision, after: Decision): Difference[] =>
   [...differences(before.spec, after.spec, ['spec']), ...differences(before.facts, after.facts)].filter(
     ({ path }) => !path.some(isRestless),
   );
 
-/** Whether nothing came of either, or the same nothing. */
+/** Whether both had the same result, and no step was done. */
 function isSame(before: Decision, after: Decision): boolean {
   const told = ({ plan, approval, steps, error, resource }: Decision) =>
     JSON.stringify([
@@ -128,11 +127,11 @@ function passOf(
   };
 }
 
-/** In the order in which things happened: a pass begins after the events that woke it, whatever the clocks say. */
+/** Causal order: a reconcile follows its triggers, even if the clocks disagree. */
 export const inOrder = (records: readonly RecordingEntry[]): RecordingEntry[] =>
   timedInOrder(records).map(({ record }) => record);
 
-/** The same, each with the time that gives it its place, in milliseconds since 1970. */
+/** As `inOrder`, with each record's sort time in Unix milliseconds. */
 export function timedInOrder(
   records: readonly RecordingEntry[],
 ): { record: RecordingEntry; timeMs: number }[] {

@@ -1,17 +1,18 @@
 import type { Paint } from '../text/paint.ts';
 import type { Cause, PassCause } from './cause.ts';
 import { changeColour, shortId } from './lines.ts';
-import { fold, phrases } from './text.ts';
+import { observations, presence } from './observations.ts';
+import { evidenceBeyond, fold, isInSteps, phrase } from './text.ts';
 import type { Answer, AnswerPart } from './why.ts';
 
-/** The answer to `quorate why` as a tree of lines: what there is, and below it what led to it, back to the root. Pure. */
+/** The output of `quorate why`: a tree with each cause below its effect. Pure. */
 
-/** Of a longer chain of passes only the ends are shown. */
+/** A longer chain of reconciles is shown without its middle. */
 const mostPasses = 6;
 
 export interface Branch {
   text: string;
-  /** Where it is a link of the chain, and not a word about one: the pass or the change that it tells of. */
+  /** The reconcile or change, if this line is a link of the chain. */
   link?: { decision: string } | { object: string; time: string };
   children: Branch[];
 }
@@ -38,7 +39,7 @@ function branches(cause: Cause, paint: Paint): Branch[] {
   if (cause.type === 'change') {
     const { time, object, change, differences, by, hint } = cause;
     const what = change === 'modified' ? 'changed' : `was ${change}`;
-    const words = fold(phrases(differences)).join('; ');
+    const words = fold(differences.map(phrase)).join('; ');
     const told = [
       words === '' ? '' : `: ${words}`,
       by === undefined ? '' : `, by ${by}`,
@@ -58,49 +59,33 @@ function branches(cause: Cause, paint: Paint): Branch[] {
 function passBranch(cause: PassCause, paint: Paint): Branch {
   const { decision, time, steps, reason, message, blocked, saw, found, because, skipped } = cause;
   const leaf = (text: string): Branch => ({ text, children: [] });
+  const observed = [...observations(saw), ...presence(found)];
   const between =
-    skipped === 0 ? '' : paint('dim', `, ${skipped} ${skipped === 1 ? 'pass' : 'passes'} later`);
+    skipped === 0 ? '' : paint('dim', `, ${skipped} ${skipped === 1 ? 'reconcile' : 'reconciles'} later`);
   return {
-    text: `${paint('bold', `pass ${shortId(decision)}`)} at ${moment(time)}${between}`,
+    text: `${paint('bold', `reconcile ${shortId(decision)}`)} at ${moment(time)}${between}`,
     link: { decision },
     children: [
       ...fold(steps.map(({ step, why }) => `did ${paint('green', step)}: ${why}`)).map(leaf),
-      leaf(`because ${paint('yellow', reason)}: ${message}`),
+      leaf(`because ${paint('yellow', reason)}${isInSteps(message, steps) ? '' : `: ${message}`}`),
       ...(blocked
-        ? [leaf(`${paint('red', 'blocked')} by the rule: ${blocked.rule}; evidence: ${blocked.evidence}`)]
+        ? [leaf(`${paint('red', 'blocked')} by the rule: ${blocked.rule}${evidenceBeyond(message, blocked)}`)]
         : []),
-      ...(saw.length > 0 ? [leaf(`it saw: ${fold(phrases(saw)).join('; ')}`)] : []),
-      ...foundWords(found).map(leaf),
+      ...(observed.length > 0 ? [leaf(`observed: ${fold(observed).join('; ')}`)] : []),
       ...(because.length > 0
         ? because.flatMap((each) => after(each, paint))
-        : [leaf('what led to it is told above')]),
+        : [leaf('its cause is shown above')]),
     ],
   };
 }
 
-/** Where things were found, those that were found alike told together. */
-function foundWords(found: PassCause['found']): string[] {
-  const alike = Map.groupBy(found, ({ among, notAmong }) =>
-    [
-      ...(among.length > 0 ? [`among ${among.join(', ')}`] : []),
-      ...(notAmong.length > 0 ? [`not among ${notAmong.join(', ')}`] : []),
-    ].join(', '),
-  );
-  return [...alike].map(([where, things]) => {
-    const names = things.map(({ name }) => name);
-    return `it found ${fold(names, 4).join(', ')} ${where}`;
-  });
-}
-
-/** What came before a pass. */
 function after(cause: Cause, paint: Paint): Branch[] {
   const { woke, meanwhile } = cause.type === 'change' ? cause : {};
-  const outside = meanwhile ? 'meanwhile ' : woke ? 'woken by: ' : 'since ';
+  const outside = meanwhile ? 'meanwhile ' : woke ? 'triggered by: ' : 'since ';
   const word = { pass: 'after ', change: outside, unknown: '' }[cause.type];
   return branches(cause, paint).map((branch) => ({ ...branch, text: `${word}${branch.text}` }));
 }
 
-/** A chain of passes without those in its middle. */
 function shortened(cause: Cause): Cause {
   const chain: PassCause[] = [];
   for (let each: Cause | undefined = cause; each?.type === 'pass'; [each] = each.because) chain.push(each);

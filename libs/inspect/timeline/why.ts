@@ -2,23 +2,22 @@ import { blockedBy, type Decision } from '../../reconciler/decision.ts';
 import { type Cause, causeOf, deletionCause, makerOf } from './cause.ts';
 import type { History, Incarnation } from './history.ts';
 
-/** The answer to `quorate why`: of an object each of its incarnations, or of a condition how it came to be so. */
+/** The result of `quorate why`, for an object or a condition. */
 export interface Answer {
-  /** What was asked about, e.g. `pod/example-4` or `condition/Available`. */
+  /** E.g. `pod/example-4` or `condition/Available`. */
   about: string;
-  /** The newest first; empty where nothing is recorded. */
+  /** Newest first. Empty if nothing is recorded. */
   parts: AnswerPart[];
 }
 
 export interface AnswerPart {
-  /** What is to be explained, in words. */
+  /** The event to explain. */
   what: string;
   time: string;
   uid?: string;
   causes: Cause[];
 }
 
-/** Why there is, or was, an object of that name. */
 export function whyObject(history: History, object: string): Answer {
   const parts = history
     .incarnations(object)
@@ -40,15 +39,15 @@ function goneParts(history: History, object: string, incarnation: Incarnation): 
 function madeParts(history: History, object: string, incarnation: Incarnation): AnswerPart[] {
   const { uid, seenAt, isWhole } = incarnation;
   const maker = makerOf(history, incarnation);
-  const what = isWhole ? `${object} was made` : `${object} was there already`;
+  const what = isWhole ? `${object} was created` : `${object} already existed`;
   if (maker) return [{ what, time: seenAt, uid, causes: [causeOf(history, maker.decision, [maker.record])] }];
   const words = isWhole
-    ? 'by no step that is recorded: a person or another controller made it, or the record of its pass is lost'
-    : 'what was before that is not kept';
+    ? 'by no recorded step: a user or another controller created it, or the record is lost'
+    : 'earlier records have expired';
   return [{ what, time: seenAt, uid, causes: [{ type: 'unknown', words }] }];
 }
 
-/** Why a condition of the custom resource is as it is: the pass that said so when it last turned. */
+/** Finds the reconcile that last changed a condition. */
 export function whyCondition(history: History, type: string): Answer {
   const about = `condition/${type}`;
   const turn = history.changes.findLast(({ differences }) =>
@@ -64,11 +63,11 @@ export function whyCondition(history: History, type: string): Answer {
   const what = `${type} became ${difference.after}${difference.note === undefined ? '' : ` (${difference.note})`}`;
   const causes: Cause[] = said
     ? [causeOf(history, firstInRow(history, said, type), [])]
-    : [{ type: 'unknown', words: 'no record that is kept says so' }];
+    : [{ type: 'unknown', words: 'no retained record sets it' }];
   return { about, parts: [{ what, time: turn.time, causes }] };
 }
 
-/** Of the passes in a row that said the same of the condition, the first: it is the one that found it out. */
+/** The first of consecutive reconciles that gave the condition this status. */
 function firstInRow(history: History, said: Decision, type: string): Decision {
   let first = said;
   for (let index = history.decisions.indexOf(said) - 1; index >= 0; index--) {
@@ -79,7 +78,7 @@ function firstInRow(history: History, said: Decision, type: string): Decision {
   return first;
 }
 
-/** The answer with every pass told once: many ways may lead back to the same one. */
+/** Expands each reconcile only once, because many chains may lead to it. */
 export function toldOnce({ about, parts }: Answer): Answer {
   const told = new Set<string>();
   const once = (cause: Cause): Cause => {
@@ -91,7 +90,7 @@ export function toldOnce({ about, parts }: Answer): Answer {
   return { about, parts: parts.map((part) => ({ ...part, causes: part.causes.map(once) })) };
 }
 
-/** What a pass said of a condition. Whether it is blocked, the observer concludes from the plan or the error. */
+/** The observer derives `Blocked` from the plan or the error. */
 function statusOf({ plan, approval, error }: Decision, type: string): string | undefined {
   const stated = plan?.status?.conditions.find((condition) => condition.type === type)?.status;
   if (stated !== undefined || type !== 'Blocked') return stated;

@@ -88,9 +88,9 @@ test('passes in a row that found the same are one line, and a gap in the numbers
   );
   const repeated = passes.filter(({ same }) => same);
   assert.deepEqual(sameLines(repeated, plain), [
-    '11:00:00.000  3 more passes until 13:00:00.000, nothing changed',
+    '11:00:00.000  3 more reconciles until 13:00:00.000, nothing changed',
   ]);
-  assert.deepEqual(sameLines(repeated.slice(0, 1), plain), ['11:00:00.000  one more pass, nothing changed']);
+  assert.deepEqual(sameLines(repeated.slice(0, 1), plain), ['11:00:00.000  one more reconcile, nothing changed']);
   assert.match(passes.flatMap((entry) => entryLines(entry, plain)).join('\n'), /missing +2 of the records/);
 });
 
