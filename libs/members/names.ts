@@ -48,3 +48,13 @@ export function nameProblem(name: string, roles: string[] = []): string | undefi
     return `metadata.name: "${name}" must begin with a letter and hold only lower-case letters, digits and dashes`;
   return undefined;
 }
+
+const kindNames: Record<string, string> = {
+  claim: 'PVC',
+  budget: 'PDB',
+  service: 'Service',
+  secret: 'Secret',
+};
+
+/** What messages call an object type. Records store the type's key, which cannot be renamed. */
+export const kindName = (type: string): string => kindNames[type] ?? type;

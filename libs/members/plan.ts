@@ -148,12 +148,12 @@ function classify<Where>(runbook: Situation<Where>[], world: Where): [string, De
     const decided = decide(world);
     if (decided) return [reason, decided];
   }
-  throw new Error('the last situation of a runbook applies always');
+  throw new Error('the last situation of a runbook must always apply');
 }
 
 /** Remedies, by error code. */
 const lastingCauses: Record<string, string> = {
-  KUBE_FORBIDDEN: "give the worker the rights that this version's chart gives it",
+  KUBE_FORBIDDEN: "grant the worker the RBAC permissions in this version's chart",
   FORMAT_NEWER: 'upgrade Quorate to the version that wrote it, or a later one',
 };
 
@@ -162,7 +162,7 @@ function unreadable(unread: { code?: string; error: string }[]): Plan {
   // Any other cause is transient, and cannot be reported meanwhile.
   const lasting = unread.filter(({ code = '' }) => code in lastingCauses);
   const blocked: Blocked = {
-    rule: 'nothing is done to a cluster that cannot be read as a whole',
+    rule: 'a cluster is changed only if all its objects can be read',
     evidence: textOf(lasting),
     action: lastingCauses[lasting[0]?.code ?? ''] ?? '',
   };

@@ -45,9 +45,9 @@ export const refusedEdit = (
   state: 'held',
   reason,
   blocked: {
-    rule: 'a spec that is refused is not applied',
+    rule: 'a rejected spec is not applied',
     evidence,
-    action: `${action}. Until then Quorate reconciles the last accepted spec, so failover and healing go on`,
+    action: `${action}. Until then Quorate reconciles the last accepted spec, so failover and healing continue`,
   },
 });
 

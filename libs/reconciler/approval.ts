@@ -122,7 +122,7 @@ function whyHeld(planner: Planner, resource: KubeObject, hash: string): Blocked 
   const approved = resource.metadata.annotations?.[approvalAnnotations.approvedPlan]?.slice(0, 32);
   const stale = approved ? [`the approval of ${approved} was for another edit or other members`] : [];
   return {
-    rule: 'this resource is only changed by a plan that is approved',
+    rule: 'changes to this resource need an approved plan',
     evidence: [edit, `plan ${hash}`, ...stale].join('; '),
     action: `review it with quorate plan, then run ${approveCommand(planner, resource, hash)}; or revert the edit`,
   };

@@ -22,7 +22,7 @@ export function standingOf(decision: Decision): Standing | undefined {
   if (plan?.blocked) return { reason: plan.reason, blocked: plan.blocked };
   if (approval?.blocked) return { reason: approval.reason ?? approvalRequired, blocked: approval.blocked };
   if (error && failsLastingly(decision)) {
-    const rule = 'what fails is tried again until it succeeds, at least twice a minute';
+    const rule = 'a failed step is retried at least twice a minute';
     return { reason: failing, blocked: { rule, evidence: error.message, action: actionFor(error) } };
   }
   return error || !plan?.status ? undefined : 'free';
@@ -32,23 +32,23 @@ export function standingOf(decision: Decision): Standing | undefined {
 const refusals: Partial<Record<ErrorCode, { reason: string; rule: string }>> = {
   KUBE_QUOTA_EXCEEDED: {
     reason: 'QuotaExceeded',
-    rule: 'what a quota of the namespace does not allow is not made',
+    rule: "objects must fit the namespace's ResourceQuota",
   },
   KUBE_ADMISSION_REFUSED: {
     reason: 'AdmissionRefused',
-    rule: "what the Kubernetes cluster's own rules forbid is not made",
+    rule: "objects must pass the Kubernetes cluster's admission policies",
   },
   FORMAT_NEWER: {
     reason: 'FormatNewer',
-    rule: 'nothing is done with state that this version might misread',
+    rule: 'Quorate does not act on state that this version might misread',
   },
   SPEC_UNFIT: {
     reason: 'SpecUnfit',
-    rule: 'nothing is done that cannot be recorded',
+    rule: 'Quorate does not act while it cannot record its decisions',
   },
   KUBE_WEBHOOK_FAILED: {
     reason: 'WebhookFailed',
-    rule: 'nothing is written past an admission webhook that must be asked',
+    rule: 'writes wait until the admission webhook responds',
   },
 };
 
@@ -59,7 +59,7 @@ function refusalOf(error: Failure): Standing | undefined {
   if (refusal === undefined && retryable) return undefined;
   const { reason, rule } = refusal ?? {
     reason: 'Refused',
-    rule: 'a step that was refused is not gone around',
+    rule: 'a rejected step is never bypassed',
   };
   return { reason, blocked: { rule, evidence: message, action: actionFor(error) } };
 }

@@ -26,19 +26,19 @@ export function elsewhere(channel: string, { labels, annotations }: ObjectMeta):
   const asker = annotations?.[askedByAnnotation];
   const isAsked = asker === wanted;
   if (holder !== channel) {
-    const why = `the release of channel ${holder} holds it`;
+    const why = `the release of channel ${holder} manages it`;
     if (wanted !== channel || isAsked) return { why };
-    return { why: `${why}, and that of ${channel} asks for it`, handOver: { [askedByAnnotation]: channel } };
+    return { why: `${why}, and channel ${channel} requests it`, handOver: { [askedByAnnotation]: channel } };
   }
   // That release may be gone by the time the label names it again.
   if (asker && !isAsked)
     return {
-      why: `it stays with the release of channel ${channel}: that of ${asker} is chosen no more`,
+      why: `it stays with the release of channel ${channel}: channel ${asker} is no longer selected`,
       handOver: { [askedByAnnotation]: null },
     };
   if (wanted === channel || !isAsked) return undefined;
   return {
-    why: `it goes from the release of channel ${channel} to that of ${wanted}`,
+    why: `it moves from the release of channel ${channel} to channel ${wanted}`,
     handOver: { [heldByAnnotation]: wanted === mainChannel ? null : wanted, [askedByAnnotation]: null },
   };
 }

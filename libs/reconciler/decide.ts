@@ -45,8 +45,8 @@ const invalidSpec = (message: string): Plan => ({
   steps: [],
   status: undefined,
   blocked: {
-    rule: 'nothing is changed for a spec that cannot be understood',
+    rule: 'an invalid spec is not applied',
     evidence: message,
-    action: 'correct the named fields; the running cluster stays as it is until then',
+    action: 'correct the named fields; the running cluster is unchanged until then',
   },
 });

@@ -25,7 +25,7 @@ export function differencesOf(recorded: Plan, replayed: Plan): Difference[] {
 
 /** Human-readable fields, whose wording may change in any release. */
 const prose =
-  /^(message|steps\.\d+\.why|blocked\.(rule|evidence|action)|status\.reason|status\.(.+\.)?message)$/;
+  /^(message|steps\.\d+\.(why|args\.(notes|last)\.(.+\.)?message)|blocked\.(rule|evidence|action)|status\.reason|status\.(.+\.)?message)$/;
 
 export const isProse = ({ part }: Difference): boolean => prose.test(part);
 

@@ -101,7 +101,7 @@ function blockedNow(
 ): { condition: Condition; blocked: StandingBlock | undefined } {
   const type = 'Blocked';
   if (standing === 'free') {
-    const message = 'nothing stands in the way';
+    const message = 'not blocked';
     return { condition: { type, status: 'False', reason: 'NotBlocked', message }, blocked: undefined };
   }
   const { reason } = standing;

@@ -98,14 +98,15 @@ export function decodeLines(lines: readonly string[], checksum: string): Recordi
   const header = headerOf(lines[0]);
   const footer = footerSchema.safeParse(jsonOf(lines.at(-1), lines.length));
   if (lines.length < 2 || !footer.success)
-    throw refused(`it is cut off after line ${lines.length}: its last line is missing`);
+    throw refused(`it is truncated after line ${lines.length}: the footer is missing`);
   const { sha256, ...counts } = footer.data.end;
-  if (checksum !== sha256) throw refused('its content is not what was written: the checksum differs');
+  if (checksum !== sha256) throw refused('it is corrupt: the checksum differs');
   const recording: Recording = { header, decisions: [], events: [] };
   const repeats: RepeatLine[] = [];
   for (const [index, text] of lines.slice(1, -1).entries()) addEntry(recording, repeats, text, index + 2);
   const found = { decisions: recording.decisions.length, events: recording.events.length };
-  if (JSON.stringify(found) !== JSON.stringify(counts)) throw refused('it holds less than its end says');
+  if (JSON.stringify(found) !== JSON.stringify(counts))
+    throw refused('it has fewer entries than its footer states');
   return repeats.length === 0
     ? recording
     : { ...recording, decisions: withRepeats(recording.decisions, repeats) };
@@ -113,12 +114,12 @@ export function decodeLines(lines: readonly string[], checksum: string): Recordi
 
 function linesOf(file: Uint8Array): string[] {
   // The first two bytes of every gzip file (RFC 1952).
-  if (file[0] !== 0x1f || file[1] !== 0x8b) throw refused('it is no gzip file');
+  if (file[0] !== 0x1f || file[1] !== 0x8b) throw refused('it is not a gzip file');
   try {
     const lines = new TextDecoder('utf-8', { fatal: true }).decode(gunzipSync(file)).split('\n');
     return lines.at(-1) === '' ? lines.slice(0, -1) : lines;
   } catch (error) {
-    throw refused(`it cannot be unpacked, so it is cut off or damaged: ${messageOf(error)}`);
+    throw refused(`it cannot be decompressed, so it is truncated or corrupt: ${messageOf(error)}`);
   }
 }
 
@@ -126,7 +127,7 @@ function headerOf(line: string | undefined): RecordingHeader {
   const value = jsonOf(line, 1);
   const format = (value as { format?: unknown } | null)?.format;
   if (typeof format !== 'string' || !format.startsWith('quorate-recording/'))
-    throw refused('it does not begin as a recording of Quorate does');
+    throw refused('it has no Quorate recording header');
   if (format !== recordingFormat)
     throw refused(`it has the format ${format}; this version reads ${recordingFormat}`);
   const read = headerSchema.safeParse(value);
@@ -137,7 +138,7 @@ function headerOf(line: string | undefined): RecordingHeader {
 
 function addEntry(recording: Recording, repeats: RepeatLine[], text: string, line: number): void {
   const read = lineSchema.safeParse(jsonOf(text, line));
-  if (!read.success) throw refused(`line ${line} is no entry of a recording`);
+  if (!read.success) throw refused(`line ${line} is not a recording entry`);
   const entry = read.data;
   if ('event' in entry) recording.events.push(entry.event);
   else if ('repeat' in entry) repeats.push(entry.repeat);
@@ -148,7 +149,7 @@ function jsonOf(text: string | undefined, line: number): unknown {
   try {
     return JSON.parse(text ?? '');
   } catch (error) {
-    throw refused(`line ${line} is no JSON: ${messageOf(error)}`);
+    throw refused(`line ${line} is not JSON: ${messageOf(error)}`);
   }
 }
 

@@ -30,7 +30,7 @@ export function leftAlone(
   if (namespaces !== undefined)
     return said === undefined
       ? undefined
-      : `its annotation ${annotation} leaves it to an operator of every namespace`;
+      : `its annotation ${annotation} leaves it to a cluster-wide operator`;
   if (!annotatedOnly || said === value) return undefined;
   return `without the annotation ${annotation}: ${value} it is left to an operator of its namespace`;
 }

@@ -17,7 +17,7 @@ export function whyUnfit(spec: unknown): string | undefined {
   if (deep !== undefined) return `${deep} is nested deeper than ${mostLevels} levels`;
   const bytes = bytesOf(spec);
   if (bytes <= mostBytes) return undefined;
-  return `${largestField(spec)} makes the spec ${bytes} bytes long, and ${mostBytes} are the most`;
+  return `${largestField(spec)} makes the spec ${bytes} bytes long; the limit is ${mostBytes}`;
 }
 
 const bytesOf = (json: unknown): number => Buffer.byteLength(JSON.stringify(json) ?? '');

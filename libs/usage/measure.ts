@@ -42,7 +42,7 @@ export async function takeSample(
   const pods = await measurePods(kube, holdings, signal);
   const claims = mayExec
     ? await measureClaims(kube, holdings, sampling)
-    : { why: 'it takes the right to run commands in pods: worker.exec, or QUORATE_USAGE_EXEC' };
+    : { why: 'it needs the pods/exec permission: set worker.exec, or QUORATE_USAGE_EXEC' };
   signal.throwIfAborted();
 
   const clusters: UsageSample['clusters'] = {};
@@ -74,13 +74,13 @@ async function measurePods(
   signal: AbortSignal,
 ): Promise<Reading[] | Lack> {
   const metrics = await answer(() => kube.list(podMetricsType, { labels: ours, signal }));
-  if (!metrics.ok) return { why: `metrics-server does not answer: ${metrics.error}` };
+  if (!metrics.ok) return { why: `metrics-server does not respond: ${metrics.error}` };
   const used = new Map(metrics.value.items.map((each) => [addressOf(each), each]));
   return holdings.flatMap(({ key, pod }): Reading | [] => {
     if (pod === undefined) return [];
     const containers = (used.get(pod)?.['containers'] ?? []) as { usage?: Quantities }[];
     if (containers.length === 0)
-      return { key, ok: false, error: `metrics-server says nothing of pod ${pod}` };
+      return { key, ok: false, error: `metrics-server has no data for pod ${pod}` };
     const usage = containers.map((container) => container.usage);
     return {
       key,
@@ -99,15 +99,15 @@ async function measureClaims(
   // The sample must be there before it counts as missing.
   const untilMs = performance.now() + everyMs / 2 + 5000;
   async function measure(key: string, { address, mount }: NonNullable<Holding['claim']>): Promise<Reading> {
-    const lacking = (why: string): Reading => ({ key, ok: false, error: `claim ${address}: ${why}` });
-    if (!mount) return lacking('no running pod has it');
-    if (performance.now() > untilMs) return lacking('there was no time left');
+    const lacking = (why: string): Reading => ({ key, ok: false, error: `PVC ${address}: ${why}` });
+    if (!mount) return lacking('no running pod mounts it');
+    if (performance.now() > untilMs) return lacking('the sample timed out');
     const command = ['du', '-skx', mount.path];
     const ran = await answer(() => kube.exec(mount.pod, command, { timeoutMs: measureTimeoutMs, signal }));
     if (!ran.ok) return lacking(ran.error);
     // It fails for lost+found, and for a file that goes meanwhile, and tells the sum of all else.
     const kibibytes = /^(\d+)\s+\//m.exec(ran.value.output)?.[1];
-    if (kibibytes === undefined) return lacking(`du ended with ${ran.value.exitCode}, and told no size`);
+    if (kibibytes === undefined) return lacking(`du exited with ${ran.value.exitCode}, and printed no size`);
     return { key, ok: true, value: amountsOf({ storageUsed: Number(kibibytes) * 1024 }) };
   }
   const waiting = holdings.flatMap(({ key, claim }) => (claim ? { key, claim } : []));

@@ -51,7 +51,7 @@ export const usageSample = z.object({
   everyMs: z.number(),
   /** What is missing in the amounts. */
   lacks: z.partialRecord(z.enum(meters), lack).default({
-    pods: { why: 'an earlier version took the sample, and did not note what is missing' },
+    pods: { why: 'an earlier version took the sample, and did not record what is missing' },
     claims: { why: 'an earlier version took the sample' },
   }),
   /** By key. */

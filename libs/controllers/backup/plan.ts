@@ -48,7 +48,7 @@ export function plan(
   const { resource, cluster, pods, kinds } = facts;
   if (spec === undefined || resource === null) {
     // Kubernetes garbage-collects the pod. The stored files remain.
-    return { reason: 'Gone', message: 'the resource is gone', steps: [], status: undefined };
+    return { reason: 'Gone', message: 'the resource no longer exists', steps: [], status: undefined };
   }
   const { notes } = resource;
   if (!pods.ok) return waiting('Unreadable', pods.error, askAgainMs);
@@ -58,7 +58,7 @@ export function plan(
     return {
       ...waiting('UnknownKind', evidence),
       blocked: {
-        rule: 'backups can be made of clusters that Quorate runs, and that it knows how to copy',
+        rule: 'a Backup needs a cluster kind that supports backups',
         evidence,
         action: `name one of these kinds: ${kinds.join(', ')}`,
       },
@@ -87,22 +87,23 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
   const cluster = facts.cluster.ok ? facts.cluster.value : null;
   const { kind, name: clusterName } = spec.cluster;
   const called = `${kind} ${clusterName}`;
-  if (!cluster || !resource) return waiting('NoCluster', `there is no ${called} here`, lookAgainMs);
+  if (!cluster || !resource)
+    return waiting('NoCluster', `${called} does not exist in this namespace`, lookAgainMs);
   // The cluster's encryption also applies to other destinations.
   const { to = cluster.place?.to, encryption = cluster.place?.encryption } = spec;
   if (!to) {
-    const evidence = `neither this backup nor ${called} has a "to"`;
+    const evidence = `neither this Backup nor ${called} sets a destination`;
     return {
       ...waiting('NoPlace', evidence),
       blocked: {
-        rule: 'a backup is kept where somebody says',
+        rule: 'a backup needs a destination',
         evidence,
-        action: `say it in spec.to of this backup, or in spec.backup.to of ${called}`,
+        action: `set spec.to of this Backup, or spec.backup.to of ${called}`,
       },
     };
   }
   if (cluster.hosts.length === 0) {
-    const missing = spec.member ? `${spec.member} does not run` : `no member of ${called} is ready`;
+    const missing = spec.member ? `${spec.member} is not running` : `no member of ${called} is ready`;
     return waiting('NoMember', missing, askAgainMs);
   }
   const attempt = (resource.notes?.ended ? 0 : (resource.notes?.attempt ?? 0)) + 1;
@@ -138,12 +139,12 @@ function begin(spec: BackupSpec, facts: BackupFacts, nowMs: number, asking: Aski
   return {
     ...waiting('Beginning', why, askAgainMs, 'Running'),
     steps: [
-      note(resource, notes, `${why} is noted before it begins`),
-      ...deletePods(stuck, 'it has never started, and must not any more'),
+      note(resource, notes, `${why} is recorded before it starts`),
+      ...deletePods(stuck, 'it never started, and its attempt is over'),
       {
         step: 'createPod',
         subject: pod.metadata.name,
-        why: `pod ${pod.metadata.name}: makes the ${why}`,
+        why: `pod ${pod.metadata.name}: runs the ${why}`,
         args,
       },
     ],
@@ -172,8 +173,8 @@ function ownerOf({ resource: { group, version, kind } }: Asking, name: string, u
 
 function running(notes: BackupNotes, { name, trouble }: BackupPodFact, { progress }: BackupFacts): Plan {
   const size = progress && sizeText(progress.doneBytes);
-  const of = progress?.expectedBytes === undefined ? '' : ` of some ${sizeText(progress.expectedBytes)}`;
-  const message = trouble ?? (size === null ? `pod ${name} starts` : `${size}${of} copied`);
+  const of = progress?.expectedBytes === undefined ? '' : ` of about ${sizeText(progress.expectedBytes)}`;
+  const message = trouble ?? (size === null ? `pod ${name} is starting` : `${size}${of} copied`);
   const plan = waiting(trouble ? 'PodWaiting' : 'Copying', message, askAgainMs, 'Running');
   return {
     ...plan,
@@ -195,7 +196,7 @@ function completed(
   complete: Taken,
   nowMs: number,
 ): Plan {
-  const why = `pod ${name} has kept ${sizeText(complete.sizeBytes)}, and read it back`;
+  const why = `pod ${name} has stored and verified ${sizeText(complete.sizeBytes)}`;
   return closing(facts, { ...notes, ended: { at: isoSeconds(nowMs), complete } }, why);
 }
 
@@ -206,7 +207,8 @@ function afterFailure(
   pod: BackupPodFact | undefined,
   nowMs: number,
 ): Plan | undefined {
-  const unsaid = pod && isStuck(pod, nowMs) ? 'did not start within 10 minutes' : 'ended without a word';
+  const unsaid =
+    pod && isStuck(pod, nowMs) ? 'did not start within 10 minutes' : 'exited without a termination message';
   const lost = pod
     ? `pod ${pod.name} ${[unsaid, pod.trouble].filter(Boolean).join(': ')}`
     : (notes.refused?.message ?? 'its pod was lost');
@@ -236,7 +238,7 @@ export interface ForgetBackups {
 function closing(facts: BackupFacts, notes: BackupNotes, why: string): Plan {
   const { resource, name } = facts;
   const cluster = facts.cluster.ok ? facts.cluster.value : null;
-  if (!resource) throw new Error('a backup without its resource is never closed');
+  if (!resource) throw new Error('its Backup was deleted');
   const end = outcome(notes);
   const { at = '', complete } = notes.ended ?? {};
   const folders = complete?.deleted ?? [];
@@ -246,27 +248,32 @@ function closing(facts: BackupFacts, notes: BackupNotes, why: string): Plan {
     const { kind, name: subject, uid } = cluster;
     const last = { name, at, isComplete: complete !== undefined, message: end.message };
     const args: TellCluster = { kind, name: subject, uid, of: 'backup', last };
-    steps.push({ step: 'tellCluster', subject, why: `${kind} ${subject}: is told of it`, args });
+    steps.push({
+      step: 'tellCluster',
+      subject,
+      why: `${kind} ${subject}: recording the result of the backup`,
+      args,
+    });
   }
   if (folders.length > 0) {
     const args: ForgetBackups = { folders };
-    const forgotten = `${folders.length} older backup(s) are no longer kept, so their resources go`;
+    const forgotten = `deleting the Backup resources of ${folders.length} expired backup(s)`;
     steps.push({ step: 'forgetBackups', why: forgotten, args });
   }
   return { ...end, steps: [...steps, note(resource, notes, why)], requeueAfterMs: 100 };
 }
 
 function ended(notes: BackupNotes, pods: BackupPodFact[]): Plan {
-  return { ...outcome(notes), steps: deletePods(pods, 'it has done its work') };
+  return { ...outcome(notes), steps: deletePods(pods, 'it has finished') };
 }
 
 /** The status of a finished backup. */
 function outcome({ ended: end, folder }: BackupNotes): Omit<Plan, 'steps'> {
   const { complete, failed, at = '' } = end ?? {};
   const reason = complete ? 'Complete' : 'Failed';
-  const tidied = complete?.trouble ? `; older ones could not be deleted: ${complete.trouble}` : '';
+  const tidied = complete?.trouble ? `; expired backups could not be deleted: ${complete.trouble}` : '';
   const message = complete
-    ? `${sizeText(complete.sizeBytes)} of ${complete.from} are kept, and were read back${tidied}`
+    ? `${sizeText(complete.sizeBytes)} from ${complete.from} stored and verified${tidied}`
     : (failed?.message ?? '');
   return {
     reason,

@@ -20,7 +20,7 @@ export const tellCluster =
     if (!database) throw new Error(`there is no kind ${kind}`);
     const type = resourceTypeOf(database.resource);
     const present = await kube.get(type, key.namespace, name, signal);
-    if (present?.metadata.uid !== uid) return { outcome: 'nothing', detail: 'the cluster is gone' };
+    if (present?.metadata.uid !== uid) return { outcome: 'nothing', detail: 'the cluster no longer exists' };
     const annotation = lastAnnotations[of];
     const before = parseOutcome(present.metadata.annotations?.[annotation]);
     const metadata = { uid, annotations: { [annotation]: JSON.stringify(following(before, last)) } };

@@ -72,8 +72,8 @@ export function readPreset(
     ({ code, path }) => code !== 'custom' && valueAt(spec.values, path.map(String)) !== undefined,
   );
   const problems = [
-    ...unknown.map((path) => `${path.join('.')}: a ${spec.kind} takes no such field`),
-    ...whole.map((field) => `${field}: only single values can be limited`),
+    ...unknown.map((path) => `${path.join('.')}: a ${spec.kind} has no such field`),
+    ...whole.map((field) => `${field}: only scalar fields can be limited`),
     ...wrong.map(issueText),
   ];
   return problems.length > 0 ? { problem: `is invalid: ${problems.join('; ')}` } : spec;

@@ -79,7 +79,8 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
     const { problem } = found.ok
       ? (found.value as Unusable)
       : { problem: `could not be read: ${found.error}` };
-    if (!before) return refused(`${said} ${problem}`, 'apply a preset that fits, or correct spec.preset');
+    if (!before)
+      return refused(`${said} ${problem}`, 'apply a valid Preset for this kind, or correct spec.preset');
     return refused(`with ${said}, ${beyond(before.limits, spec).join('; ')}`, 'correct the named fields');
   }
   const earlier = fact.taken?.given ?? {};
@@ -99,21 +100,24 @@ function take(schema: z.ZodType, spec: unknown, fact: PresetFact): Plan {
     return refused(`with ${said}, ${problems.join('; ')}`, 'correct the named fields, or the preset');
 
   if (hasClaims && !hasClaims.ok)
-    return refused(`its claims could not be read: ${hasClaims.error}`, 'see that Quorate can list claims');
+    return refused(
+      `its PVCs could not be read: ${hasClaims.error}`,
+      'grant Quorate the RBAC permission to list PVCs',
+    );
   const unstated = boundToData
     .filter((field) => !own.includes(field) && valueAt(read.data, field.split('.')) !== undefined)
     .map((field) => `spec.${field}`);
   if (hasClaims?.value && unstated.length > 0)
     return refused(
-      `a deleted cluster of this name has left data that ${said} may not fit, and the spec does not state ${unstated.join(', ')}`,
-      'state them as that cluster had them, with kubectl apply; or delete its claims to begin empty',
+      `a deleted cluster of this name left PVCs that may not match ${said}, and the spec does not set ${unstated.join(', ')}`,
+      "set them to the deleted cluster's values with kubectl apply; or delete its PVCs to start empty",
     );
 
   const given = mergePatch(earlier, together(filled.filter(([, value]) => !Array.isArray(value))));
   const annotations = { [takenAnnotation]: JSON.stringify({ name, limits: found.value.limits, given }) };
   const args: TakePreset = { metadata: { uid, resourceVersion, annotations }, spec: together(filled) };
   const fields = filled.map(([path]) => `spec.${path.join('.')}`);
-  const why = `${said} gives ${[...fields, 'its limits'].join(', ')}`;
+  const why = `${said} sets ${[...fields, 'its limits'].join(', ')}`;
   const steps = [{ step: 'takePreset', why, args }];
   return { reason: presetReasons.taking, message: why, steps, status: undefined };
 }
@@ -125,7 +129,7 @@ const refused = (evidence: string, action: string): Plan => ({
   status: undefined,
   requeueAfterMs: readAgainMs,
   blocked: {
-    rule: 'nothing is changed for a spec that lacks its preset, or does not keep to it',
+    rule: 'a spec is applied only if its Preset exists and its limits are met',
     evidence,
     action,
   },
@@ -142,10 +146,10 @@ export const planner = {
   resource: presetResource,
   plan(spec: PresetSpec | undefined, { problem }: PresetFacts): Plan {
     if (!spec)
-      return { reason: 'Deleted', message: 'its clusters stay as they are', steps: [], status: undefined };
+      return { reason: 'Deleted', message: 'its clusters are unchanged', steps: [], status: undefined };
     const reason = problem === null ? 'Valid' : 'Invalid';
-    const message = `it ${problem ?? `fits the kind ${spec.kind}`}`;
-    const rule = 'no cluster takes a preset that does not fit its kind';
+    const message = `it ${problem ?? `is valid for the kind ${spec.kind}`}`;
+    const rule = 'an invalid Preset is not applied to any cluster';
     return {
       reason,
       message,

@@ -28,7 +28,7 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
     const { kind = '', of = null } = 'kind' in source.value ? source.value : {};
     const forget: DeleteRequest = { name, uid };
     const steps: Step[] = [
-      { step: 'deleteRequest', why: 'the drill is over: it goes, and its cluster with it', args: forget },
+      { step: 'deleteRequest', why: 'the drill has finished: deleting it and its cluster', args: forget },
     ];
     if (of && isTold) {
       const tell: TellCluster = { kind, ...of, of: 'drill', last };
@@ -44,7 +44,7 @@ export function drilled(facts: RestoreFacts, nowMs: number): Plan | undefined {
   const isLate = nowMs - resource.createdAtMs >= drillTimeoutMs;
   if (!found?.formed || !('origin' in source.value))
     return isLate
-      ? refuted(`the backup did not become a cluster that serves within ${drillTimeoutMs / 3_600_000} h`)
+      ? refuted(`the restored cluster did not become available within ${drillTimeoutMs / 3_600_000} h`)
       : undefined;
   const reader = pods.value.find(({ name }) => name === readerName(resource));
   if (reader?.counts) {
@@ -75,7 +75,7 @@ function lostOf(noted: Counts = {}, restored: Counts): string | undefined {
   const [had, has] = [noted, restored].map((counts) =>
     textOf(Object.fromEntries(lost.map((what) => [what, counts[what] ?? 0]))),
   );
-  return `the backup has at least ${had}, and what was restored has ${has}`;
+  return `the backup has at least ${had}, but the restored cluster has ${has}`;
 }
 
 const readerName = ({ name }: { name: string }): string => `${name}-read`;
@@ -90,11 +90,11 @@ function reading(
 ): Plan {
   if (reader) {
     const isOver = ['Succeeded', 'Failed'].includes(reader.phase);
-    const message = reader.failed?.message ?? reader.trouble ?? 'what was restored is read';
+    const message = reader.failed?.message ?? reader.trouble ?? 'reading the restored data';
     return {
       ...waiting('Reading', message, 'Running'),
       about: [reader.name],
-      steps: isOver ? tryAgain(reader, 'it reads again', nowMs) : [],
+      steps: isOver ? tryAgain(reader, 'retrying the read', nowMs) : [],
     };
   }
   if (!members || members.hosts.length === 0)
@@ -117,7 +117,7 @@ function reading(
       ownerReferences: [ownerOf(resource)],
     },
   });
-  const why = `pod ${subject}: reads what was restored`;
+  const why = `pod ${subject}: reads the restored data`;
   const args: CreateObject = { type: 'pod', object };
   return { ...waiting('Reading', why, 'Running'), steps: [{ step: 'createPod', subject, why, args }] };
 }

@@ -67,21 +67,25 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     // Without a target time, the same Restore would give a different result each time.
     if (spec.backup === undefined && (!of || !at))
       return {
-        missing: `neither spec.backup nor spec.from is there, nor spec.of with spec.at`,
+        missing: 'the spec sets none of spec.backup, spec.from, or spec.of with spec.at',
         action: 'name the backup in spec.backup',
       };
     const name = spec.backup ?? (of && at && (await lastBackupOf(of, at, typeOf(of.kind), context)));
     if (!name)
       return {
         missing: `no backup of ${of?.kind} ${of?.name} was complete by ${at}`,
-        action: 'ask for a later moment: "kubectl get backups" shows what there is',
+        action: 'choose a later time: "kubectl get backups" lists the backups',
       };
     const backup = await kube.get(backupType, key.namespace, name, signal);
     const said = `Backup ${name}`;
     if (!backup)
-      return { missing: `there is no ${said}`, action: 'name one of "kubectl get backups"', isGone: true };
+      return {
+        missing: `there is no ${said}`,
+        action: 'choose a Backup from "kubectl get backups"',
+        isGone: true,
+      };
     const notes = backupNotesOf(backup);
-    if (notes?.ended?.failed) return { missing: `${said} failed`, action: 'name one that is complete' };
+    if (notes?.ended?.failed) return { missing: `${said} failed`, action: 'choose a Complete backup' };
     if (!notes?.ended) return { awaited: `${said} is not complete yet` };
     const { to, folder, isEncrypted, encryption } = notes;
     const origin = { ...asked, to, folder, isEncrypted, ...(encryption && { encryption }) };
@@ -108,8 +112,8 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     }
     if (origin.at !== undefined && copyingOf(kind)?.log === undefined)
       return {
-        missing: `of a ${kind}, only backups are kept, and not all that is written between them`,
-        action: 'leave out spec.at',
+        missing: `a ${kind} does not support point-in-time recovery (PITR)`,
+        action: 'remove spec.at',
       };
     const cluster = name === undefined ? undefined : await kube.get(type, key.namespace, name, signal);
     // The spec already has the Preset's values. A restore must not depend on a Preset that may have changed or been
@@ -223,7 +227,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
     async observe(context) {
       const { key, resource } = context;
       const spec = resource?.['spec'] as RestoreSpec | undefined;
-      const none = { missing: 'there is no spec', action: 'write one' };
+      const none = { missing: 'there is no spec', action: 'add a spec' };
       const source = await answer(async () => (spec?.cluster ? sourceOf(spec, context) : none));
       const target = await answer(async () =>
         spec?.cluster && source.ok ? targetOf(spec, source.value, context) : null,
@@ -274,7 +278,7 @@ export function restoreEngine(databases: readonly Engine[]): Engine<RestoreSpec,
       return { outcome: 'done', object: { kind, name: metadata.name, uid: metadata.uid ?? '' } };
     } catch (error) {
       if (!isError(error, 'KUBE_EXISTS')) throw error;
-      return { outcome: 'moved', detail: 'there is a cluster of that name by now' };
+      return { outcome: 'moved', detail: 'a cluster of that name was created meanwhile' };
     }
   }
 }

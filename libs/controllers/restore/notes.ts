@@ -50,5 +50,5 @@ export function noteEnd(
     ...(failed && { failed: { ...failed, generation } }),
   };
   const args: RecordNotes<RestoreNotes> = { uid, resourceVersion, notes };
-  return { step: 'recordNotes', why: `${message}: noted`, args };
+  return { step: 'recordNotes', why: `${message}: recorded`, args };
 }

@@ -118,14 +118,14 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
   if (spec === undefined || resource === null)
     return {
       reason: 'Gone',
-      message: 'the resource is gone; its cluster stays',
+      message: 'the Restore no longer exists; its cluster stays',
       steps: [],
       status: undefined,
     };
   if (resource.failed) return failed(resource.failed);
   // The message stays the same after completion, so that a late reader misses nothing.
-  const done = `${spec.cluster.name} has begun with the backup`;
-  const doneBefore = `${done} before, by a Restore of this name. To go back to it once more, choose another name`;
+  const done = `${spec.cluster.name} was restored from the backup`;
+  const doneBefore = `${done} by an earlier Restore of this name. To restore it again, choose another name`;
   if (resource.isDone) return served(resource.wasBefore ? doneBefore : done);
   if (!source.ok) return waiting('Unreadable', source.error);
   if (!target.ok) return waiting('Unreadable', target.error);
@@ -134,7 +134,11 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
   if (proven) return proven;
   const found = target.value;
   if (found?.isReplaced)
-    return waiting('Replacing', `${name} puts aside what it has: see its own status`, 'Running');
+    return waiting(
+      'Replacing',
+      `${name} is stopping its members and retaining their PVCs: see its status`,
+      'Running',
+    );
   if (found?.isOurs && found.formed && found.mountsBackup)
     return waiting(
       'Beginning',
@@ -147,10 +151,10 @@ function decide(spec: RestoreSpec | undefined, facts: RestoreFacts, nowMs: numbe
     return { ...served(said), steps: [noteEnd(resource, said, { wasBefore })] };
   }
   if (found?.isOurs)
-    return waiting('Beginning', `${name} begins with the backup: see its own status`, 'Running');
+    return waiting('Beginning', `${name} is restoring the backup: see its status`, 'Running');
   if ('missing' in source.value) {
     const { missing, action } = source.value;
-    return blocked('NoBackup', 'a cluster begins with a backup that is whole', missing, action);
+    return blocked('NoBackup', 'a restore needs a complete backup', missing, action);
   }
   if ('awaited' in source.value) return waiting('BackupUnderWay', source.value.awaited);
   if (found?.isDeleting) return waiting('ClusterEnding', `${name} is being deleted`);
@@ -169,9 +173,9 @@ function created(
   const { namespace, resource } = facts;
   const { name } = spec.cluster;
   if (!clusterSpec && !spec.cluster.spec) {
-    const evidence = 'the cluster that the backup is of is gone, and spec.cluster.spec is empty';
-    const rule = 'somebody says what the new cluster is to be like';
-    return blocked('NoSpec', rule, evidence, 'write its spec into spec.cluster.spec');
+    const evidence = 'the source cluster no longer exists, and spec.cluster.spec is empty';
+    const rule = 'the new cluster needs a spec';
+    return blocked('NoSpec', rule, evidence, 'set spec.cluster.spec');
   }
   const wanted = {
     ...clusterSpec,
@@ -184,13 +188,13 @@ function created(
     command: spec.drill ? ('verify' as const) : ('reach' as const),
     origin,
     size: origin.at === undefined ? undefined : sizeIn(wanted),
-    untouched: `there is no ${name} yet`,
+    untouched: `${name} was not created`,
   };
   const reader = { ...looking, clusterName: name, imagePullSecrets: pod?.imagePullSecrets };
   const found = spec.drill || origin.at !== undefined ? verified(facts, reader, nowMs, asking) : undefined;
   if (found && 'plan' in found) return found.plan;
-  const until = origin.at === undefined ? '' : `, and with what was written until ${origin.at}`;
-  const why = `${kind} ${name}: begins with the backup in ${origin.folder}${until}`;
+  const until = origin.at === undefined ? '' : `, with PITR to ${origin.at}`;
+  const why = `${kind} ${name}: restoring the backup in ${origin.folder}${until}`;
   const args: CreateCluster = {
     object: {
       apiVersion,
@@ -206,7 +210,7 @@ function created(
     },
   };
   const step: Step = { step: 'createCluster', subject: name, why, args };
-  const steps = found ? [step, deletePod(found.pod, 'it has done its work')] : [step];
+  const steps = found ? [step, deletePod(found.pod, 'it has finished')] : [step];
   return { ...waiting('Creating', why, 'Running'), steps };
 }
 

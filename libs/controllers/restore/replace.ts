@@ -27,43 +27,43 @@ export function replaced(
 ): Plan {
   const { name, replace } = spec.cluster;
   // A drill that cannot start fails by timeout.
-  if (!replace && spec.drill) return waiting('ClusterExists', `there is a cluster ${name} already`);
+  if (!replace && spec.drill) return waiting('ClusterExists', `cluster ${name} already exists`);
   if (!replace) {
     const other =
-      'choose another name in spec.cluster.name; or, to replace what it has, set spec.cluster.replace';
-    const message = `there is a cluster ${name} already, which stays as it is: ${other}`;
+      'choose another name in spec.cluster.name; or set spec.cluster.replace to overwrite its data';
+    const message = `cluster ${name} already exists, and is unchanged: ${other}`;
     return over(facts, 'ClusterExists', message);
   }
   if (isEachAlone) {
-    const evidence = `${name} is as it was: its members keep the names of their claims, so these cannot be put aside`;
-    const action = `Restore under another name; or delete ${name} and its claims, and leave out spec.cluster.replace`;
+    const evidence = `${name} is unchanged: its PVC names are fixed, so the old PVCs cannot be retained beside new ones`;
+    const action = `Restore under another name; or delete ${name} and its PVCs, and remove spec.cluster.replace`;
     return over(facts, 'NotInPlace', `${evidence}. ${action}`);
   }
   if (laterBackup !== undefined) {
-    const other = `a later restore has given ${name} the backup in ${laterBackup}`;
-    return over(facts, 'Superseded', `${other}. To have this one instead, create another Restore`);
+    const other = `a later Restore has restored ${name} from ${laterBackup}`;
+    return over(facts, 'Superseded', `${other}. To restore this backup instead, create another Restore`);
   }
   if (member !== undefined && serves && of?.uid === uid) {
-    const kept = `${name} serves again, and keeps what it has: the backup has only what ${member} had`;
-    return over(facts, 'ServesAgain', `${kept}. Delete this restore`);
+    const kept = `${name} is available again, and keeps its data: the backup holds only the data of ${member}`;
+    return over(facts, 'ServesAgain', `${kept}. Delete this Restore`);
   }
   if (!mayEnd) {
-    const evidence = `the members of ${name} have no claims, so what they have would be gone with their pods`;
-    const action = `To give it up, delete ${name}, and restore the backup without spec.cluster.replace`;
+    const evidence = `the members of ${name} have no PVCs, so stopping them would lose their data`;
+    const action = `To discard that data, delete ${name}, and restore the backup without spec.cluster.replace`;
     return over(facts, 'NoClaims', `${evidence}. ${action}`);
   }
   const verifying = {
     command: 'verify' as const,
     origin,
     size: isUnpacked || origin.at !== undefined ? size : undefined,
-    untouched: `${name} is as it was`,
+    untouched: `${name} is unchanged`,
   };
   const found = verified(facts, { ...verifying, clusterName: name, imagePullSecrets }, nowMs, asking);
   if ('plan' in found) return found.plan;
-  const why = `${kind} ${name}: the backup is whole, and replaces what it has`;
+  const why = `${kind} ${name}: the backup is verified, and replaces its data`;
   const args: ReplaceData = { kind, name, uid, resourceVersion, origin: formatOrigin(origin) };
   return {
     ...waiting('Replacing', why, 'Running'),
-    steps: [{ step: 'replaceData', subject: name, why, args }, deletePod(found.pod, 'it has done its work')],
+    steps: [{ step: 'replaceData', subject: name, why, args }, deletePod(found.pod, 'it has finished')],
   };
 }

@@ -52,23 +52,23 @@ export function verified(
   const isAtWork = pod !== undefined && !['Succeeded', 'Failed'].includes(pod.phase);
   const sinceMs = pod?.isVerified ? (pod.endedAtMs ?? 0) : facts.resource.createdAtMs;
   if (!isAtWork && nowMs - sinceMs > longestWaitMs) {
-    const message = `${untouched}: a day has passed since this was asked for`;
-    return plan(over(facts, 'TooLate', `${message}. To go back all the same, create another Restore`));
+    const message = `${untouched}: the restore did not start within a day`;
+    return plan(over(facts, 'TooLate', `${message}. To restore anyway, create another Restore`));
   }
   if (!pod) return plan(verify(facts, wanted, name, asking));
   if (pod.isVerified) return { pod };
   if (isAtWork) {
-    const message = pod.trouble ?? `the backup is read first${wanted.into ? ', and then loaded' : ''}`;
+    const message = pod.trouble ?? `verifying the backup${wanted.into ? ', then loading it' : ''}`;
     return plan({ ...waiting('Verifying', message, 'Running'), about: [pod.name] });
   }
   const { message, retryable } = pod.failed ?? {
-    message: `pod ${pod.name} ended without a word`,
+    message: `pod ${pod.name} exited without a termination message`,
     retryable: true,
   };
   const evidence = `${untouched}: ${message}`;
   if (!retryable)
-    return plan(over(facts, 'BackupUnfit', `${evidence}. Mend that, and create another Restore`));
-  return plan({ ...waiting('Retrying', evidence), steps: tryAgain(pod, 'the backup is read again', nowMs) });
+    return plan(over(facts, 'BackupUnfit', `${evidence}. Fix that, and create another Restore`));
+  return plan({ ...waiting('Retrying', evidence), steps: tryAgain(pod, 'retrying the verification', nowMs) });
 }
 
 /** Each backup gets its own pod. */
@@ -108,7 +108,7 @@ function verify(
       ownerReferences: [ownerOf(resource, asking.resource)],
     },
   });
-  const why = `pod ${subject}: reads the backup before anything is done with it`;
+  const why = `pod ${subject}: verifies the backup before the restore`;
   const args: CreateObject = { type: 'pod', object };
   return { ...waiting('Verifying', why, 'Running'), steps: [{ step: 'createPod', subject, why, args }] };
 }

@@ -116,9 +116,9 @@ export function overreach(
   const images = [...new Set(clusters.flatMap(({ image }) => image ?? []))];
   if (images.length > 1)
     return {
-      rule: 'a tag is the version of one image',
-      evidence: `the chosen clusters have ${images.length} images, e.g. ${images[0]} and ${images[1]}`,
-      action: 'choose those of one image with spec.selector (--selector)',
+      rule: 'all clusters of an Upgrade must use the same image',
+      evidence: `the selected clusters use ${images.length} images, e.g. ${images[0]} and ${images[1]}`,
+      action: 'select the clusters of one image with spec.selector (--selector)',
     };
   const crossing = clusters.find((cluster) => {
     const [present, wanted] = [majorOf(cluster.version), majorOf(to)];
@@ -126,7 +126,7 @@ export function overreach(
   });
   if (allowMajor || !crossing) return undefined;
   return {
-    rule: 'no upgrade leads to another major version unless it says so',
+    rule: 'a major upgrade must be allowed explicitly',
     evidence: `${crossing.name} would go from ${crossing.version} to ${to}`,
     action: 'set spec.allowMajor (--allow-major), or leave such clusters out with spec.selector (--selector)',
   };
@@ -143,7 +143,8 @@ export function healthOf(cluster: KubeObject, status: Status): Health {
   const changedAtMs = Math.max(0, ...times);
   const busy = (unwell: string): Health => ({ unwell, isBusy: true, changedAtMs });
 
-  if (observedGeneration !== cluster.metadata.generation) return busy('its spec is yet to be seen');
+  if (observedGeneration !== cluster.metadata.generation)
+    return busy('its latest spec is not reconciled yet');
   const trouble = holding('Blocked', 'Degraded');
   if (trouble)
     return { unwell: said(trouble), troubledSinceMs: timeOf(trouble.lastTransitionTime), changedAtMs };
@@ -152,7 +153,7 @@ export function healthOf(cluster: KubeObject, status: Status): Health {
   if (work) return busy(said(work));
   const recovery = holding('Recovering');
   if (recovery || !holding('Available'))
-    return { unwell: recovery ? said(recovery) : 'it does not serve', changedAtMs };
+    return { unwell: recovery ? said(recovery) : 'it is unavailable', changedAtMs };
   const runsIt = version === undefined ? currentVersion === image : compare(currentVersion, version) === 0;
   return runsIt ? { changedAtMs } : busy(`it runs ${currentVersion}`);
 }

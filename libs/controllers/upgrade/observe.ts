@@ -106,7 +106,7 @@ async function ask(
   if (question === 'next step' || !database.simulate) return undefined;
   const giveWay = () => setImmediate(undefined, { signal });
   const foreseen = await forecast(database, { spec, resource, facts, objects, nowMs }, giveWay);
-  if (!foreseen) return `it cannot be foreseen: ${plan.message}`;
+  if (!foreseen) return `the forecast failed: ${plan.message}`;
   if (foreseen.end === 'rests') return undefined;
-  return foreseen.blocked?.evidence ?? `it would not come to rest: ${foreseen.message}`;
+  return foreseen.blocked?.evidence ?? `the forecast does not reach a steady state: ${foreseen.message}`;
 }

@@ -68,7 +68,7 @@ interface Decided extends Omit<Plan, 'status' | 'steps'> {
 function plan(spec: UpgradeSpec | undefined, facts: UpgradeFacts, nowMs: number): Plan {
   const { resource, clusters, answers } = facts;
   if (!spec || !resource)
-    return { reason: 'Deleted', message: 'its clusters stay as they are', steps: [], status: undefined };
+    return { reason: 'Deleted', message: 'its clusters are unchanged', steps: [], status: undefined };
   const wellForMs = durationMs(String(spec.wellFor)) ?? 0;
   const world = { spec, resource, clusters: clusters ?? [], answers, wellForMs, nowMs };
   const { notes } = resource;
@@ -92,18 +92,18 @@ function decide(world: World, isKnown: boolean): Decided {
   const { spec, resource } = world;
   const { notes } = resource;
   if (notes?.end) return ended(notes.end);
-  if (spec.paused) return { state: 'Paused', reason: 'Paused', message: 'no more clusters get the version' };
+  if (spec.paused) return { state: 'Paused', reason: 'Paused', message: 'no further clusters are upgraded' };
   if (notes && notes.begunAs !== digestOf(spec)) {
     return refused('SpecChanged', {
-      rule: 'an upgrade that has begun keeps its kind, version, selector and waves',
+      rule: 'the kind, version, selector and waves of a started Upgrade cannot change',
       evidence: 'spec.kind, spec.to, spec.selector or spec.waves was changed',
-      action: 'take the edit back, or make another Upgrade',
+      action: 'revert the edit, or create another Upgrade',
     });
   }
   if (!isKnown) {
     const evidence = `no database has the kind ${spec.kind}`;
     return refused('KindUnknown', {
-      rule: 'only clusters are upgraded',
+      rule: 'only database clusters can be upgraded',
       evidence,
       action: 'correct spec.kind',
     });
@@ -116,9 +116,9 @@ function begin(world: World): Decided {
   const behind = clusters.filter((cluster) => isBehind(cluster, spec.to));
   if (behind.length > mostClusters) {
     return refused('TooMany', {
-      rule: `one upgrade takes at most ${mostClusters} clusters`,
-      evidence: `it would take ${behind.length}`,
-      action: 'choose fewer with spec.selector',
+      rule: `an Upgrade covers at most ${mostClusters} clusters`,
+      evidence: `it selects ${behind.length}`,
+      action: 'narrow spec.selector',
     });
   }
   const unmeant = overreach(clusters, spec);
@@ -129,15 +129,15 @@ function begin(world: World): Decided {
   if (!answers) return { ...ask(behind), state: 'Waiting' };
   if (answers.length > 0) {
     return refused('Foreseen', {
-      rule: 'no upgrade begins that a rule would block for one of its clusters',
+      rule: 'an Upgrade does not start if any of its clusters would be blocked',
       evidence: some(answers),
-      action: 'mend these clusters, leave them out with spec.selector, or correct spec.to',
+      action: 'fix these clusters, exclude them with spec.selector, or correct spec.to',
     });
   }
   const taken = behind.map(({ name, version }) => ({ name, from: version }));
   const notes = { begunAs: digestOf(spec), clusters: taken, wave: 0 };
-  if (taken.length === 0) return end(world, notes, 'Complete', `no cluster is behind ${spec.to}`);
-  return note(world, notes, 'Beginning', `wave 1 begins, with ${taken.length} clusters to go`);
+  if (taken.length === 0) return end(world, notes, 'Complete', `no cluster is older than ${spec.to}`);
+  return note(world, notes, 'Beginning', `starting wave 1; ${taken.length} clusters to upgrade`);
 }
 
 function goOn(world: World, notes: Notes): Decided {
@@ -174,16 +174,11 @@ function goOn(world: World, notes: Notes): Decided {
   if (unwell.length > 0) return waitingFor(unwell);
 
   const changedAtMs = Math.max(0, ...present.map((cluster) => cluster.changedAtMs));
-  const allWell = `all ${present.length} that have ${spec.to} are well`;
+  const allWell = `all ${present.length} clusters on ${spec.to} are healthy`;
   if (!well) return note(world, { ...notes, well: { sinceMs: nowMs, changedAtMs } }, 'Watching', allWell);
   const relapsed = present.filter((cluster) => cluster.changedAtMs > well.changedAtMs);
   if (relapsed.length > 0)
-    return end(
-      world,
-      notes,
-      'Stopped',
-      some(relapsed.map(({ name }) => `${name}: was not well for a moment`)),
-    );
+    return end(world, notes, 'Stopped', some(relapsed.map(({ name }) => `${name}: was briefly unhealthy`)));
   const untilMs = well.sinceMs + wellForMs;
   if (nowMs < untilMs) {
     const message = `${allWell}, and must stay so until ${new Date(untilMs).toISOString()}`;
@@ -193,7 +188,7 @@ function goOn(world: World, notes: Notes): Decided {
   if (!answers) return ask(present);
   if (answers.length > 0) return note(world, unsettled, 'Waiting', `waiting for ${some(answers)}`);
   if (notes.wave + 1 >= ends.length) return end(world, notes, 'Complete', allWell);
-  const message = `${allWell}, so wave ${notes.wave + 2} begins`;
+  const message = `${allWell}; starting wave ${notes.wave + 2}`;
   const coming = notes.clusters.slice(ends[notes.wave], ends[notes.wave + 1]);
   const marked = notes.clusters.map((noted) =>
     coming.includes(noted) && !clusters.some(({ name }) => name === noted.name)
@@ -209,10 +204,12 @@ function failureOf(
   { cluster, from, isEarlier }: { cluster: ClusterFact | undefined; from: string; isEarlier: boolean },
   wasWell: boolean,
 ): string | undefined {
-  if (!cluster) return isEarlier ? undefined : 'it is gone, or is chosen no more';
+  if (!cluster) return isEarlier ? undefined : 'it was deleted, or is no longer selected';
   const { version, isTold, unwell, isBusy, troubledSinceMs = nowMs + 1 } = cluster;
   if (version !== spec.to)
-    return isTold || wasWell || version !== from ? `somebody has set its version to ${version}` : undefined;
+    return isTold || wasWell || version !== from
+      ? `its version was changed to ${version} outside this Upgrade`
+      : undefined;
   const isLasting = nowMs - troubledSinceMs >= Math.min(wellForMs, patienceMs);
   return isLasting || (wasWell && !isBusy) ? unwell : undefined;
 }
@@ -245,7 +242,7 @@ const waitingFor = (clusters: ClusterFact[]): Decided => ({
 const ask = (clusters: ClusterFact[]): Decided => ({
   state: 'Running',
   reason: asking,
-  message: 'the members are asked',
+  message: 'querying the members',
   requeueAfterMs: 1000,
   about: clusters.map(({ name }) => name),
 });
@@ -268,9 +265,9 @@ const end = (world: World, notes: Notes, state: 'Stopped' | 'Complete', message:
 
 function ended({ state, message }: NonNullable<Notes['end']>): Decided {
   const blocked = {
-    rule: 'one failure stops an upgrade for good',
+    rule: 'an Upgrade stops permanently at its first failure',
     evidence: message,
-    action: 'mend that cluster or set its version back; another Upgrade takes the rest',
+    action: 'fix that cluster or revert its version, then create another Upgrade for the rest',
   };
   return { state, reason: state, message, ...(state === 'Stopped' && { blocked }) };
 }

@@ -25,10 +25,10 @@ export function refusalCauses(world: World): Cause[] {
     const refusal = refusalOf(world, object);
     if (!refusal || deleting || !world.notes?.formed) return [];
     const found = { object, problem: refusal.error, sinceMs: 0 };
-    const { restoreLogin = `put back the password from the Secret ${world.cluster.name}-password` } =
+    const { restoreLogin = `restore the password from the Secret ${world.cluster.name}-password` } =
       world.rules;
     return refusal.isBusy
-      ? [{ ...found, reason: 'MemberBusy', action: 'end the script or the connections that hold it' }]
+      ? [{ ...found, reason: 'MemberBusy', action: 'terminate the long script, or close client connections' }]
       : [{ ...found, reason: 'LoginRefused', action: restoreLogin }];
   });
 }

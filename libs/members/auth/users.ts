@@ -17,7 +17,10 @@ const accessName = (longest: number) =>
   z
     .string()
     .max(longest)
-    .regex(/^[a-z][a-z0-9_]*$/, 'begins with a lower-case letter, and has only these, digits and _');
+    .regex(
+      /^[a-z][a-z0-9_]*$/,
+      'must start with a lower-case letter, and contain only lower-case letters, digits and _',
+    );
 
 /** `longestName`: the database's length limit. */
 export const usersNamed = (longestName = 63) =>
@@ -59,14 +62,13 @@ export const checkAccess =
       const refuse = (index: number, message: string) =>
         context.addIssue({ code: 'custom', path: [field, index, 'name'], message });
       for (const [index, name] of names.entries()) {
-        if (name === user || reserved.test(name))
-          refuse(index, `${name} is there already: choose another name`);
-        if (names.indexOf(name) < index) refuse(index, `${name} is there twice`);
+        if (name === user || reserved.test(name)) refuse(index, `${name} is reserved: choose another name`);
+        if (names.indexOf(name) < index) refuse(index, `${name} is listed twice`);
       }
     }
     for (const [index, { owner }] of others.entries()) {
       if (owner === user || some.some(({ name }) => name === owner)) continue;
-      const message = `${owner} is none of spec.users`;
+      const message = `${owner} is not in spec.users`;
       context.addIssue({ code: 'custom', path: ['databases', index, 'owner'], message });
     }
   };
@@ -145,9 +147,9 @@ export function accessChange(
       .sort(),
   };
   const said = [
-    ...change.users.map(({ name }) => `user ${name} gets its password`),
-    ...change.databases.map(({ name, owner }) => `database ${name} belongs to ${owner}`),
-    ...change.ended.map((name) => `user ${name} may not come any more`),
+    ...change.users.map(({ name }) => `setting the password of user ${name}`),
+    ...change.databases.map(({ name, owner }) => `database ${name} is owned by ${owner}`),
+    ...change.ended.map((name) => `revoking the login of user ${name}`),
   ];
   return said.length === 0 ? undefined : { ...change, why: said.join('; ') };
 }
@@ -159,7 +161,7 @@ export function accessCauses({ template, facts }: World): Cause[] {
     reason: 'PasswordMissing',
     object: `user ${name}`,
     sinceMs: 0,
-    problem: `secret ${secret} has no entry "password"`,
+    problem: `Secret ${secret} has no key "password"`,
     action: `kubectl create secret generic ${secret} --from-literal=password=...; or ${otherwise}`,
   });
   const { missingSecret } = facts;
@@ -169,6 +171,6 @@ export function accessCauses({ template, facts }: World): Cause[] {
       : []),
     ...(template.users ?? [])
       .filter(({ name }) => versions[name] === null)
-      .map(({ name, secret }) => cause(name, secret, 'take the user out of spec.users')),
+      .map(({ name, secret }) => cause(name, secret, 'remove the user from spec.users')),
   ];
 }

@@ -79,15 +79,18 @@ export function piecesUntil(
   const moment = new Date(atMs).toISOString();
   const { endedAt } = backup;
   if (atMs < Date.parse(endedAt))
-    throw new QuorateError('LOG_MISSING', `${moment} was asked for, and the backup ended later: ${endedAt}`);
+    throw new QuorateError(
+      'LOG_MISSING',
+      `the target time ${moment} is before the end of the backup, ${endedAt}`,
+    );
   const found = piecesSince(backup, pieces);
   const last = found.findIndex(({ untilMs }) => untilMs >= atMs);
   if (last !== -1) return found.slice(0, last + 1);
   const end = found.at(-1);
   const kept = end
-    ? `all is kept until ${new Date(end.untilMs).toISOString()}`
-    : `nothing is kept since the backup of ${backup.takenAt}`;
-  throw new QuorateError('LOG_MISSING', `${moment} was asked for, and ${kept}`);
+    ? `the archive ends at ${new Date(end.untilMs).toISOString()}`
+    : `nothing was archived after the backup of ${backup.takenAt}`;
+  throw new QuorateError('LOG_MISSING', `the target time is ${moment}, but ${kept}`);
 }
 
 /** The segments that neither this backup nor a later one needs. */

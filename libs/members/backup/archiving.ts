@@ -73,7 +73,7 @@ export function logSteps(world: World): Step[] {
     if (!wanted || log.value.pod) return [];
     const { name } = wanted.metadata;
     const args: CreateObject = { type: 'pod', object: wanted };
-    const why = `pod ${name}: keeps all that is written`;
+    const why = `pod ${name}: archives the WAL or binlog`;
     return [{ step: 'createPod', subject: name, why, args, independent: true }];
   }
   const isEnded = pod.phase === 'Failed' || pod.phase === 'Succeeded';
@@ -81,7 +81,7 @@ export function logSteps(world: World): Step[] {
   if (pod.deleting || (wanted && isAsWanted && !isEnded)) return [];
   const { name, uid } = pod;
   const args: DeleteObject = { type: 'pod', name, uid };
-  const why = `pod ${name}: ${wanted ? 'is made anew' : 'what is written is not to be kept any more'}`;
+  const why = `pod ${name}: ${wanted ? 'is recreated' : 'continuous archiving is disabled'}`;
   return [{ step: 'deletePod', subject: name, why, args, independent: true }];
 }
 
@@ -101,18 +101,18 @@ export function continuouslyKept(world: World): Condition[] {
   });
   const { pod, said } = facts.log.value;
   if (pod && !keeperOf(world)) {
-    const other = `a pod ${pod.name} belongs to somebody else: delete it, or give it another name`;
+    const other = `pod ${pod.name} exists and does not belong to this cluster: delete or rename it`;
     return [condition('NameTaken', other)];
   }
-  const { sinceMs, untilMs, trouble = pod?.trouble ?? 'its pod starts' } = said ?? {};
+  const { sinceMs, untilMs, trouble = pod?.trouble ?? 'the archiver pod is starting' } = said ?? {};
   if (sinceMs === undefined) return [condition('Starting', trouble)];
   if (untilMs !== undefined) {
-    const kept = `a Restore can go back to ${isoSeconds(untilMs)} and before`;
-    return [condition('Behind', `nothing is kept that was written since then: ${kept}; ${trouble}`)];
+    const kept = `PITR is possible up to ${isoSeconds(untilMs)}`;
+    return [condition('Behind', `archiving has stopped: ${kept}; ${trouble}`)];
   }
   const { lastBackup } = resource;
-  const since = `all is kept since ${isoSeconds(sinceMs)}`;
+  const since = `archiving since ${isoSeconds(sinceMs)}`;
   return lastBackup?.isComplete && Date.parse(lastBackup.at) >= sinceMs
-    ? [condition('Complete', `${since}: a Restore can go back to any moment after the first backup since`)]
-    : [condition('NoBackup', `${since}, and a backup from after that is still to come`)];
+    ? [condition('Complete', `${since}: PITR is possible to any time after the first backup since then`)]
+    : [condition('NoBackup', `${since}: PITR is possible once the next backup completes`)];
 }

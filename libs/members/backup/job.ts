@@ -26,7 +26,7 @@ export const encryptionKey = 'key';
 export const progressPort = 8080;
 
 /** `m` is rejected: a user who means months would lose all backups older than a minute. */
-const error = 'must be a number of backups, or a length of time in h, d or w, e.g. 7 or 30d';
+const error = 'must be a number of backups, or a duration in h, d or w, e.g. 7 or 30d';
 
 export const keepSchema = z.union(
   [z.number().int().min(1, error), z.string().regex(/^[1-9][0-9]*[dhw]$/, error)],

@@ -27,7 +27,7 @@ export async function* outputOf(
   const folder = folders.program;
   const path = join(folder, basename(program));
   if (!existsSync(path))
-    throw new QuorateError('CONFIG_INVALID', `the image of the members has no ${program}, or it is a script`);
+    throw new QuorateError('CONFIG_INVALID', `the members' image has no ${program}, or it is a script`);
   // A statically linked binary has no loader.
   const loader = readdirSync(folder).find((name) => /^ld-.*\.so/.test(name));
   const own = loader ? ['--library-path', folder, path] : [];
@@ -49,7 +49,7 @@ export async function* outputOf(
     yield* running.stdout;
     const [code] = await ended;
     if (input?.errored) throw input.errored;
-    if (code !== 0) throw new Error(`${program} has failed: ${words.trim()}`);
+    if (code !== 0) throw new Error(`${program} failed: ${words.trim()}`);
   } finally {
     running.kill();
     input?.destroy();

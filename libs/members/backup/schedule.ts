@@ -75,10 +75,10 @@ function backupSteps(world: World, backup: ClusterBackup): Step[] | undefined {
   const { dueMs, isExtra } = due;
   const spec = { cluster: clusterIn(world), keep: backup.keep, ...(isExtra && { extra: true }) };
   const object = requestFor(backupResource, cluster, dueMs, spec);
-  const why = `a backup is due since ${isoMinutes(dueMs)}`;
+  const why = `a backup has been due since ${isoMinutes(dueMs)}`;
   return [
     create('backup', object, why),
-    recordNotes(world, { ...notes, backedUpAtMs: dueMs }, `${why}: noted that it was asked for`),
+    recordNotes(world, { ...notes, backedUpAtMs: dueMs }, `${why}: recording the request`),
   ];
 }
 
@@ -94,10 +94,10 @@ function drillSteps(world: World): Step[] | undefined {
   if (!notes || dueMs === undefined || dueMs > nowMs || !lastBackup?.isComplete) return undefined;
   const spec = { backup: lastBackup.name, cluster: { name: drillName(cluster.name) }, drill: true };
   const object = requestFor(restoreResource, { ...cluster, ...spec.cluster }, nowMs, spec);
-  const why = `it is time to prove that ${lastBackup.name} can be restored`;
+  const why = `a restore drill of ${lastBackup.name} is due`;
   return [
     create('restore', object, why),
-    recordNotes(world, { ...notes, drilledAtMs: nowMs }, `${why}: noted that it was asked for`),
+    recordNotes(world, { ...notes, drilledAtMs: nowMs }, `${why}: recording the request`),
   ];
 }
 
@@ -182,8 +182,8 @@ export function backedUp(world: World): Condition[] {
   return [
     ...(overdue
       ? [said('BackedUp', 'Overdue', overdue)]
-      : told('BackedUp', lastBackup, schedule && 'the first backup is still to come')),
-    ...told('RestoreProven', lastDrill, drill && 'no backup was tried out yet'),
+      : told('BackedUp', lastBackup, schedule && 'no backup has run yet')),
+    ...told('RestoreProven', lastDrill, drill && 'no restore drill has run yet'),
   ];
 }
 
@@ -193,13 +193,13 @@ function overdueBackup({ resource, template, nowMs }: World): string | undefined
   const [, dueMs = 0] = template.backup ? dueTimesMs(template.backup, nowMs) : [];
   if ((lastBackup ? Date.parse(lastBackup.at) : createdAtMs) >= dueMs) return undefined;
   const before = lastBackup ? `; the last was ${lastBackup.name}, ${lastBackup.at}` : '';
-  return `a backup was due at ${isoMinutes(dueMs)}, and none has ended since${before}`;
+  return `a backup was due at ${isoMinutes(dueMs)}, and none has finished since${before}`;
 }
 
 function told(type: string, last: Outcome | undefined, none: string | undefined): Condition[] {
   if (!last) return none ? [said(type, 'NoneYet', none)] : [];
   const { isComplete, lastComplete } = last;
-  const before = lastComplete ? `. The last that was complete: ${endOf(lastComplete)}` : '';
+  const before = lastComplete ? `. Last complete backup: ${endOf(lastComplete)}` : '';
   return [said(type, isComplete ? 'Complete' : 'Failed', `${endOf(last)}${before}`)];
 }
 

@@ -33,7 +33,7 @@ function isSchedule(schedule: string, timezone = 'UTC'): boolean {
 
 export const schedule = z
   .string()
-  .refine((text) => isSchedule(text), { error: 'no schedule: write it as cron does, e.g. "0 3 * * *"' });
+  .refine((text) => isSchedule(text), { error: 'must be a cron schedule, e.g. "0 3 * * *"' });
 
 /** `spec.backup` of a cluster. */
 export const clusterBackup = backupPlace
@@ -45,7 +45,7 @@ export const clusterBackup = backupPlace
       ),
     timeZone: z
       .string()
-      .refine((zone) => isSchedule('@daily', zone), { error: 'no time zone: e.g. "Europe/Berlin"' })
+      .refine((zone) => isSchedule('@daily', zone), { error: 'must be a time zone, e.g. "Europe/Berlin"' })
       .default('UTC')
       .describe('The time zone of the schedule.'),
     keep: keep
@@ -76,7 +76,7 @@ export const continuousBackup = clusterBackup
   })
   .refine(({ continuous, schedule }) => !continuous || schedule !== undefined, {
     path: ['continuous'],
-    error: 'needs a schedule: what is written is kept until the oldest backup goes',
+    error: 'needs a schedule: the archive is pruned only when old backups expire',
   })
   .describe('Backup settings.');
 

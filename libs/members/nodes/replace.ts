@@ -27,7 +27,9 @@ export const whyNoMajority = (
   name: string,
   voters: string[] | undefined,
 ): string | undefined =>
-  voters && majorityServes(world, [name], voters) ? undefined : 'the others are no majority that serves';
+  voters && majorityServes(world, [name], voters)
+    ? undefined
+    : 'the other members do not form a healthy majority';
 
 /** Longer than a reboot or an OS upgrade takes, after which a member returns with its data. */
 export const defaultReplaceAfter = '30m';
@@ -75,12 +77,12 @@ export function replacementsIn<Where extends World>(
   const decided =
     interrupted(world, whyIrreplaceable) ??
     (next &&
-      (beforeReplacing?.(world, next.pod.name, `${next.pod.name} is replaced: ${next.because}`) ??
+      (beforeReplacing?.(world, next.pod.name, `replacing ${next.pod.name}: ${next.because}`) ??
         giveUp(world, next.pod, next.because)));
   return {
     ...(decided && { decided }),
     steps: leftOver.map(({ pod, because }) => ({
-      ...deletePod(pod, `pod ${pod.name}: deleted by force, because ${because}`, { force: true }),
+      ...deletePod(pod, `pod ${pod.name}: force-deleted, because ${because}`, { force: true }),
       independent: true,
     })),
     causes: judged.flatMap(({ pod, because, atMs, refusal }): Cause[] =>
@@ -90,7 +92,7 @@ export function replacementsIn<Where extends World>(
             {
               reason: 'ReplacementRefused',
               object: pod.name,
-              problem: `${because}, and it is not replaced: ${refusal}`,
+              problem: `${because}, but it is not replaced: ${refusal}`,
               action: 'bring the missing members or nodes back, or restore a backup',
               sinceMs: atMs,
             },
@@ -131,7 +133,7 @@ function answers({ facts, rules }: World, { name }: PodFact): boolean {
 function whyNotNow(world: World, pod: PodFact): string | undefined {
   if (!servesIn(world, pod)) return undefined;
   if (servingWithout(world, []).length < Math.max(world.template.members, world.pods.length))
-    return 'not all other members serve';
+    return 'not all other members are available';
   const going = world.pods.find((other) => other.name !== pod.name && isGivenUp(world, other));
   return going && `the PVC of ${going.name} is being deleted`;
 }
@@ -142,10 +144,10 @@ const isGivenUp = (world: World, pod: PodFact): boolean =>
 function giveUp(world: World, pod: PodFact, because: string): Decided {
   const claim = claimOfPod(world, pod);
   const untilMs = world.nowMs + (durationMs(world.template.keepAfterDelete ?? defaultKeep) ?? 0);
-  const why = `${pod.name} is replaced: ${because}, and the other members hold all data`;
+  const why = `replacing ${pod.name}: ${because}, and the other members hold all data`;
   const isSetAside = claim !== undefined && !claim.deleting;
   return {
-    message: isSetAside ? `${why}. Its PVC is kept until ${keepUntilText(untilMs)}` : why,
+    message: isSetAside ? `${why}. Its PVC is retained until ${keepUntilText(untilMs)}` : why,
     // The PVC first, or the next reconcile would start a pod on it again.
     steps: [...(isSetAside ? [keepClaim(claim, untilMs, why, true)] : []), endPod(world, pod, why)],
     requeueAfterMs: 300,
@@ -170,7 +172,7 @@ function interrupted<Where extends World>(
     const refusal = whyNotNow(world, pod) ?? whyIrreplaceable(world, pod.name);
     const why = refusal
       ? `${pod.name} is not replaced: ${refusal}`
-      : `${pod.name} is replaced: its PVC is set aside`;
+      : `replacing ${pod.name}: its PVC is retained`;
     const step = refusal ? takeClaim(world, claim, undefined, why) : endPod(world, pod, why);
     return { message: why, steps: [step], requeueAfterMs: 300 };
   }

@@ -28,7 +28,7 @@ export const isCordoned = (world: Seen, pod: PodFact): boolean => nodeOf(world, 
 /** Why this member should not lead; `undefined` if it may. */
 export function whyLeaving(world: Seen, pod: PodFact | undefined): string | undefined {
   if (!pod) return undefined;
-  if (world.facts.resource?.replace === pod.name) return 'it is to be replaced';
+  if (world.facts.resource?.replace === pod.name) return 'it is being replaced';
   return isCordoned(world, pod) ? `its node ${hostOf(world, pod)} is cordoned` : undefined;
 }
 

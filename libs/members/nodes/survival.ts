@@ -123,7 +123,7 @@ export function survivalConditions(
   const away = wantedNames(world).filter((member) => !servingWithout(world, []).includes(member));
   const condition = (type: string, place: 'node' | 'zone', places: Placement['zones']): Condition => {
     if (isCreating || members.length === 0)
-      return { type, status: 'Unknown', reason: 'NotServing', message: 'no member serves clients yet' };
+      return { type, status: 'Unknown', reason: 'NotServing', message: 'no member is available yet' };
     if (members.some((member) => member[place] === undefined)) {
       const message = 'a node has no label topology.kubernetes.io/zone, or cannot be read';
       return { type, status: 'Unknown', reason: 'NoZones', message };
@@ -134,19 +134,19 @@ export function survivalConditions(
         type,
         status: 'True',
         reason: 'Spread',
-        message: `it serves again after the loss of any one ${place}`,
+        message: `the cluster survives the loss of any one ${place}`,
       };
     const named = fatal.map((each) => {
       const there = members.filter((member) => member[place] === each).map((member) => member.name);
       return `${place} ${each} (${there.join(', ')})`;
     });
-    const stops = `it stops with the loss of ${named.join(' or ')}`;
+    const stops = `the cluster becomes unavailable if it loses ${named.join(' or ')}`;
     return away.length > 0
       ? {
           type,
           status: 'False',
           reason: 'MembersMissing',
-          message: `${stops}, while these do not serve: ${away.join(', ')}`,
+          message: `${stops}, while these members are unavailable: ${away.join(', ')}`,
         }
       : { type, status: 'False', reason: 'SinglePointOfFailure', message: stops };
   };

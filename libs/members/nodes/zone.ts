@@ -21,7 +21,7 @@ export const tellZones = ({ pods, facts }: World): Step[] =>
     const zone = zoneOf(facts.nodes[nodeName ?? '']);
     if (!awaitsZone || deleting || zone === undefined) return [];
     const args: SetZone = { name, uid, annotations: { [zoneAnnotation]: zone } };
-    const why = `pod ${name}: its member learns the zone that it is in: ${zone}`;
+    const why = `pod ${name}: setting its zone to ${zone}`;
     return [{ step: 'setZone', subject: name, why, args, independent: true }];
   });
 

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../kube/object.ts';
 import type { Step } from '../../reconciler/contract.ts';
 import { addressFor, bindingSecretName } from '../auth/binding.ts';
 import type { OwnedFact, ShapedFact } from '../facts/facts.ts';
+import { kindName } from '../names.ts';
 import { mendPassword } from '../situations/password.ts';
 import { amountOf, isSameAmount } from '../spec/quantity.ts';
 import type { ApplyBinding } from '../steps/binding.ts';
@@ -33,7 +34,7 @@ export function mendLabels({ rules, cluster, pods, claims, services, budgets }: 
       .filter(({ labelled, deleting }) => !labelled && !deleting)
       .map(({ name, uid, group }): Step => {
         const args: SetLabels = { type, name, uid, labels: ownLabels(rules, cluster, name, group) };
-        const why = `${type} ${name}: its labels are put back, because it is found by them`;
+        const why = `${kindName(type)} ${name}: restoring the labels that Quorate selects it by`;
         return { step: 'setLabels', subject: name, why, args };
       });
   return [
@@ -53,7 +54,7 @@ const noteBegun = ({ pods }: World): Step[] =>
       return {
         step: 'noteBegun',
         subject: name,
-        why: `pod ${name}: its member has begun, and never begins as a new one again`,
+        why: `pod ${name}: marking its member as bootstrapped`,
         args,
       };
     });
@@ -64,15 +65,15 @@ export function mendServices(world: World, formed: boolean): Step[] {
     [
       // Stale state may not know an existing member's ordinal.
       headlessService(world.rules, world.cluster, world.template, world.notes && highestNumber(world)),
-      'it gives the members their names, and says which numbers were given',
+      'gives the members their DNS names, and records the last member number',
     ],
     [
       clientService(world.rules, world.cluster, world.template, formed),
-      `clients reach the ready members through it${formed ? '' : ' once the cluster has formed'}`,
+      `routes clients to the ready members${formed ? '' : ' after the bootstrap'}`,
     ],
     ...(world.template.roles ?? []).map((role): [KubeObject, string] => [
       roleService(world.rules, world.cluster, world.template, role),
-      `clients reach the ${role} through it`,
+      `routes clients to the ${role}`,
     ]),
   ];
   const steps = purposes.flatMap(([service, purpose]) => {
@@ -81,7 +82,7 @@ export function mendServices(world: World, formed: boolean): Step[] {
     const isCounted = (present?.lastNumber ?? -1) >= (lastNumberOn(service) ?? -1);
     if (!needsMending(present, serviceShape(service)) && (isCounted || present?.deleting)) return [];
     const args: ApplyObject = { type: 'service', object: service };
-    return [{ step: 'applyService', subject: name, why: `service ${name}: ${purpose}`, args }];
+    return [{ step: 'applyService', subject: name, why: `Service ${name}: ${purpose}`, args }];
   });
   return [...steps, ...mendExternalServices(world, formed), ...mendBinding(world)];
 }
@@ -100,7 +101,7 @@ function mendExternalServices(world: World, formed: boolean): Step[] {
   const steps = missing.map((object): Step => {
     const { name } = object.metadata;
     const args: ApplyObject = { type: 'service', object };
-    const why = `service ${name}: clients outside the Kubernetes cluster come through it`;
+    const why = `Service ${name}: routes clients from outside the Kubernetes cluster`;
     return { step: 'applyService', subject: name, why, args };
   });
   return [...steps, ...endExternalServices(world)].map((step) => ({ ...step, independent: true }));
@@ -133,7 +134,7 @@ function mendBinding(world: World): Step[] {
     // Otherwise a plan that fails for hours would never change.
     ...(template.tls && { nowMs }),
   };
-  const why = `secret ${name}: applications find in it how to connect`;
+  const why = `Secret ${name}: holds the connection details for applications`;
   return [{ step: 'applyBinding', subject: name, why, args, independent: true }];
 }
 
@@ -159,10 +160,10 @@ function mendBudget(world: World, least: number, group?: string, exempt?: string
   if (!needsMending(present, budgetShape(budget))) return [];
   // An apply would keep the other limit, and the API server rejects a PDB with both.
   const others = present?.shape.maxUnavailable === undefined ? [] : [present];
-  const why = `disruption budget ${name}: ${least} pods must stay ready when nodes are drained`;
+  const why = `PDB ${name}: ${least} pods must stay ready during a drain`;
   const args: ApplyObject = { type: 'budget', object: budget };
   return [
-    ...deletions({ type: 'budget', objects: others }, 'it has another kind of limit, and is made again'),
+    ...deletions({ type: 'budget', objects: others }, 'it has another kind of limit, and is recreated'),
     { step: 'applyBudget', subject: name, why, args },
   ];
 }
@@ -179,7 +180,7 @@ function growClaims(world: World): Step[] {
       {
         step: 'growClaim',
         subject: name,
-        why: `claim ${name}: grows from ${size} to ${wanted}`,
+        why: `PVC ${name}: expanding from ${size} to ${wanted}`,
         args,
         independent: true,
       },

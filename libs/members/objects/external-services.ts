@@ -51,8 +51,8 @@ export function whyUnreached(world: World, number: number): string | undefined {
   if (!template.external || !isForClients(world, number) || newAddress(world, number) !== undefined)
     return undefined;
   return isCertified(world)
-    ? `the service ${externalServiceName(cluster.name, number)} has no port yet`
-    : `the certificate in the secret ${ownCertificate(cluster.name).secret} is not good for ${template.external.host} yet`;
+    ? `Service ${externalServiceName(cluster.name, number)} has no port yet`
+    : `the certificate in Secret ${ownCertificate(cluster.name).secret} does not cover ${template.external.host} yet`;
 }
 
 /** The template with the member's external address, once known. */

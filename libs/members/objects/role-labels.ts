@@ -10,10 +10,10 @@ import type { World } from '../world.ts';
 export const takeRole = ({ pods }: World, role: string, but: PodFact[] = []): Step[] =>
   pods
     .filter((pod) => pod.role === role && !but.some(({ name }) => name === pod.name))
-    .map((pod) => setRole(pod, null, `clients find the ${role} there no more`));
+    .map((pod) => setRole(pod, null, `removing it from the ${role} Service`));
 
 export const giveRole = (role: string, pod: PodFact): Step[] =>
-  pod.role === role ? [] : [setRole(pod, role, `clients find the ${role} there`)];
+  pod.role === role ? [] : [setRole(pod, role, `adding it to the ${role} Service`)];
 
 function setRole({ name, uid }: PodFact, role: string | null, why: string): Step {
   const args: SetLabels = { type: 'pod', name, uid, labels: { [labels.role]: role } };

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { originAnnotation } from '../backup/origin.ts';
 import { type ClaimFact, isKept, type OwnedFact } from '../facts/facts.ts';
-import { nameProblem } from '../names.ts';
+import { kindName, nameProblem } from '../names.ts';
 import { mendServices } from '../objects/ensure.ts';
 import { claimSizeOf } from '../objects/made-with.ts';
 import { amountOf } from '../spec/quantity.ts';
@@ -20,7 +20,7 @@ export const paused: Situation = {
   reason: 'Paused',
   decide: ({ template }) =>
     template.paused
-      ? { message: 'spec.paused is true: nothing is touched', requeueAfterMs: 30_000 }
+      ? { message: 'spec.paused is true: reconciliation is paused', requeueAfterMs: 30_000 }
       : undefined,
 };
 
@@ -34,9 +34,9 @@ export const badName: Situation = {
     return {
       message: problem,
       blocked: {
-        rule: 'the name of a cluster becomes the name of its services and hosts, so it must be a DNS label',
+        rule: "a cluster's name must be a DNS label, because its Services and hosts are named after it",
         evidence: problem,
-        action: 'create the resource again under a name that is a DNS label',
+        action: 'recreate the resource with a name that is a DNS label',
       },
     };
   },
@@ -49,7 +49,10 @@ export function sizeRefused({ template, facts, notes }: World): Decided | undefi
   if (notes?.formed || hasClaims || (amountOf(size) ?? Number.POSITIVE_INFINITY) >= 2 ** 20) return undefined;
   const evidence = `${template.paths.claim}: a size of "${size}" is less than 1Mi`;
   const action = `write it with a unit, e.g. ${/^[1-9]\d*m$/.test(size) ? `${size.slice(0, -1)}Mi` : '10Gi'}`;
-  return { message: evidence, blocked: { rule: 'a volume has room for a database', evidence, action } };
+  return {
+    message: evidence,
+    blocked: { rule: 'a volume must be large enough for a database', evidence, action },
+  };
 }
 
 /** The original operator of this API already runs the cluster. Bootstrapping would create a second, empty one. */
@@ -64,10 +67,10 @@ export const runByAnother: Situation = {
       message: `pods of another operator run this cluster: ${names}`,
       about: formerPods.value,
       blocked: {
-        rule: 'a cluster that another operator has begun is not begun a second time, without its data',
-        evidence: `${names}: made by another operator, and untouched`,
+        rule: 'a cluster of another operator is never bootstrapped again without its data',
+        evidence: `${names}: created by another operator, and left unchanged`,
         action:
-          'to bring its data along: back it up, delete the resource and these pods, apply the resource again, and restore the backup',
+          'to migrate its data: back it up, delete the resource and these pods, apply the resource again, and restore the backup',
       },
       requeueAfterMs: 10_000,
     };
@@ -82,15 +85,15 @@ export const predecessorLeft: Situation = {
     if (restored) return restored;
     const orphans = firstTier(facts, isOrphan);
     if (orphans) {
-      const names = orphans.objects.map((object) => `${orphans.type} ${object.name}`).join(', ');
+      const names = orphans.objects.map((object) => `${kindName(orphans.type)} ${object.name}`).join(', ');
       return {
-        message: `objects that belong to no resource carry this cluster's labels: ${names}`,
+        message: `objects without an owner have this cluster's labels: ${names}`,
         about: orphans.objects.map((object) => object.name),
         blocked: {
-          rule: 'what this resource does not own is neither used nor deleted',
+          rule: 'Quorate neither uses nor deletes objects that this resource does not own',
           evidence: `${names}: no owner reference to a resource of kind ${rules.resource.kind}`,
           action:
-            'choose another name for this cluster. Or save what you need of them, and then delete them or remove their labels',
+            'choose another name for this cluster. Or save any data that you need, then delete these objects or remove their labels',
         },
         requeueAfterMs: 10_000,
       };
@@ -100,7 +103,7 @@ export const predecessorLeft: Situation = {
     const left = firstTier(facts, (object) => isLeft(object) && object.afterDelete === undefined);
     if (!left) return undefined;
     return {
-      message: `${left.objects.length} ${left.type}(s) of a deleted resource of this name are still being deleted`,
+      message: `${left.objects.length} ${kindName(left.type)}(s) of a deleted resource of this name are still being deleted`,
       steps: deletions(left, 'left by a deleted resource of this name'),
       requeueAfterMs: 1000,
     };
@@ -115,8 +118,8 @@ export const originDamaged: Situation = {
       ? {
           message: `the annotation ${originAnnotation} cannot be read`,
           blocked: {
-            rule: 'a cluster that is to begin with a backup never begins without it',
-            evidence: `the annotation ${originAnnotation} is not as the restore wrote it`,
+            rule: 'a cluster that is being restored never starts without its backup',
+            evidence: `the annotation ${originAnnotation} was changed after the Restore wrote it`,
             action: 'delete the resource, and restore the backup again',
           },
         }
@@ -145,13 +148,13 @@ export const dataFound: Situation = {
     // The creation time counts, not the first reconcile, which a pause or an outage can delay.
     if (fateOf(cluster.name, left, resource.createdAtMs).isOver) {
       const steps = deletions({ type: 'claim', objects: left }, 'left by a deleted resource of this name');
-      return { message: `${names}: left by a deleted resource of this name, and deleted`, steps, ...waits };
+      return { message: `deleting ${names}, left by a deleted resource of this name`, steps, ...waits };
     }
     if (left.some(({ deleting }) => deleting))
-      return { message: `waiting until those of ${names} are gone that are being deleted`, ...waits };
+      return { message: `waiting for pending deletions among ${names}`, ...waits };
     if (resource.origin && !notes) {
       const { untilMs } = fateOf(cluster.name, left, nowMs);
-      const stays = 'its cluster was deleted, and the one of this name begins with a backup';
+      const stays = 'its cluster was deleted, and the new one of this name is restored from a backup';
       return {
         message: `${names}: ${stays}`,
         steps: left.map((claim) => keepClaim(claim, untilMs, stays, true)),
@@ -191,7 +194,7 @@ export const notBegunWith = <Where extends World>(
       formed: false,
       version,
     };
-    const why = `a new cluster of ${seeds} members: recorded before the first is made, so that it never begins twice`;
+    const why = `bootstrapping a new cluster of ${seeds} members; recorded first, so that it happens only once`;
     return {
       message: why,
       steps: [recordNotes(world, begun, why), ...mendServices({ ...world, notes: begun }, false)],
@@ -206,13 +209,13 @@ export const allLost: Situation = {
   reason: 'AllLost',
   decide({ notes, pods, claims }) {
     if (!notes?.formed || pods.length > 0 || claims.some(isKept)) return undefined;
-    const evidence = 'every pod and every claim of its members is gone';
+    const evidence = 'all pods and PVCs of its members are gone';
     return {
       message: evidence,
       blocked: {
-        rule: 'a cluster that had data never begins again without it by itself',
+        rule: 'a cluster that had data is never bootstrapped again automatically',
         evidence,
-        action: 'restore a backup; or delete the resource and create it again for an empty cluster',
+        action: 'restore a backup; or delete and recreate the resource for an empty cluster',
       },
       requeueAfterMs: 10_000,
     };

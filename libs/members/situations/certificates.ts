@@ -16,18 +16,21 @@ function awaited(world: World): Decided | undefined {
   if (missing.length === 0) return undefined;
   const steps = certificateSteps(world);
   if (steps.length > 0)
-    return { message: `certificate ${missing.join(', ')} is made`, steps, requeueAfterMs: 100 };
+    return { message: `issuing certificate ${missing.join(', ')}`, steps, requeueAfterMs: 100 };
   const unissued = unissuedCause(world);
   if (unissued && world.nowMs - unissued.sinceMs < issuingMs)
-    return { message: `cert-manager issues certificate ${unissued.object}`, requeueAfterMs: 500 };
+    return {
+      message: `waiting for cert-manager to issue Certificate ${unissued.object}`,
+      requeueAfterMs: 500,
+    };
   const evidence = unissued
     ? `${unissued.object}: ${unissued.problem}`
-    : `${missing.join(', ')}: there is no such Secret with a certificate, its key and its authority`;
+    : `${missing.join(', ')}: the Secret is missing, or lacks the certificate, its key or the CA`;
   return {
     message: evidence,
     about: missing,
     blocked: {
-      rule: 'members begin with the certificates that the spec names',
+      rule: 'members start only with the certificates that the spec names',
       evidence,
       action: unissued?.action ?? 'create the Secrets, or correct the names in the spec',
     },

@@ -49,7 +49,10 @@ export function tryConfig<Where extends World>(
   if (notes.workingConfig === undefined) {
     const isNew = pods.some((pod) => pod.ready && hasConfig(before, pod) && !hasConfig(world, pod));
     return isNew
-      ? noting({ workingConfig: working }, `${path} is new: members have worked without it`)
+      ? noting(
+          { workingConfig: working },
+          `${path} is new: recording the defaults as the last working configuration`,
+        )
       : { world };
   }
   const attempt = attemptOf(world);
@@ -89,7 +92,7 @@ function crashIn(world: World, before: World): string | undefined {
 const blockedBy = (evidence: string): Blocked => ({
   rule: 'members run with the last spec.config that worked',
   evidence,
-  action: 'correct spec.config. To try the same one again, set it back first',
+  action: 'correct spec.config. To retry the same settings, revert them first',
 });
 
 const refused = 'SettingsRefused';

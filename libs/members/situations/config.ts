@@ -44,11 +44,11 @@ export const configTaken: Situation = {
       const ip = hasEnded(pod) ? null : pod.ip;
       const args: TakeConfig = { name, uid, ip, text: config.text };
       const how = ip === null ? 'for its next start' : 'without a restart';
-      const why = isToldOnly ? 'is told what is new in its cluster' : `gets ${config.path} ${how}`;
+      const why = isToldOnly ? 'gets the updated cluster state' : `gets ${config.path} ${how}`;
       return { step: 'takeConfig', subject: name, why: `pod ${name}: ${why}`, args };
     });
-    const what = isToldOnly ? 'what members know of their cluster' : config.path;
-    return { message: `${what} has changed: ${pods.length} members take it`, steps };
+    const what = isToldOnly ? "the cluster state in the members' configuration" : config.path;
+    return { message: `${what} has changed: applying it to ${pods.length} members`, steps };
   },
 };
 

@@ -1,5 +1,6 @@
 import type { Answer } from '../../reconciler/contract.ts';
 import type { ClaimFact, Facts, OwnedFact } from '../facts/facts.ts';
+import { kindName } from '../names.ts';
 import { keepUntilText } from '../objects/pvc.ts';
 import { deletions, type Tier } from '../steps/deletions.ts';
 import { endAside, keepClaim, orphanClaim } from '../storage/keep-until.ts';
@@ -14,7 +15,7 @@ import { byName, type Decided } from '../world.ts';
  */
 export function goneDecision(facts: Facts, nowMs: number): Decided {
   if (facts.resource?.orphaning) {
-    return { message: 'the resource is deleted, and what it owns stays', requeueAfterMs: 1000 };
+    return { message: 'the resource is deleted, and its objects are orphaned', requeueAfterMs: 1000 };
   }
   const uid = facts.resource?.uid;
   const isOwn = ({ ownerUid }: OwnedFact) => (uid === undefined ? ownerUid !== null : ownerUid === uid);
@@ -24,8 +25,8 @@ export function goneDecision(facts: Facts, nowMs: number): Decided {
   const isOrphaned =
     uid === undefined && firstTier({ ...facts, claims: nothing }, ({ ownerUid }) => ownerUid === null);
   if (isOrphaned && claims.length > 0) {
-    const message = 'the resource is deleted, and what it owned stays: its claims, too';
-    return { message, steps: claims.map((claim) => orphanClaim(claim, 'what was orphaned stays')) };
+    const message = 'the resource is deleted, and its objects are orphaned, including its PVCs';
+    return { message, steps: claims.map((claim) => orphanClaim(claim, 'orphaned objects are retained')) };
   }
   const { isOver, untilMs } = fateOf(facts.name, claims, nowMs);
   const aside = endAside(facts, nowMs);
@@ -34,7 +35,7 @@ export function goneDecision(facts: Facts, nowMs: number): Decided {
     (object) => isOwn(object) && (isOver || !claims.includes(object as ClaimFact)),
   );
   const kept = isOver ? [] : claims.filter(({ deleting }) => !deleting);
-  const why = 'its cluster is deleted, and finds its data if it is applied again';
+  const why = 'its cluster is deleted, and gets this data back if it is applied again';
   const steps = [
     ...(tier ? deletions(tier, 'its cluster is deleted') : []),
     ...kept
@@ -43,12 +44,12 @@ export function goneDecision(facts: Facts, nowMs: number): Decided {
     ...aside.steps,
   ];
   const dueMs = Math.min(tier ? 1000 : (untilMs ?? Infinity) - nowMs, aside.dueMs);
-  const stay = `${kept.length} claim(s) stay until ${untilMs === null ? 'a person deletes them' : keepUntilText(untilMs)}`;
+  const stay = `${kept.length} PVC(s) are retained until ${untilMs === null ? 'you delete them' : keepUntilText(untilMs)}`;
   const message = tier
-    ? `the resource is deleted: first ${tier.objects.length} ${tier.type}(s) go, then the rest`
+    ? `the resource is deleted: deleting ${tier.objects.length} ${kindName(tier.type)}(s) first`
     : kept.length > 0
       ? `the resource is deleted: ${stay}`
-      : 'the resource is deleted and nothing of it is left';
+      : 'the resource and all its objects are deleted';
   return { message, steps, ...(Number.isFinite(dueMs) && dueMs > 0 && { requeueAfterMs: dueMs }) };
 }
 

@@ -17,14 +17,14 @@ export const groupsChanged = (path: string): Situation => ({
     const [stray] = strays;
     if (!stray) return undefined;
     const { name, group } = stray;
-    const evidence = `${name} was made ${group === undefined ? `without ${path}` : `for "${group}", and ${path} has that no more`}`;
+    const evidence = `${name} was created ${group === undefined ? `without ${path}` : `for "${group}", which is no longer in ${path}`}`;
     return {
       message: evidence,
       about: strays.map((each) => each.name),
       blocked: {
-        rule: 'a member stays in the group that it was made for',
+        rule: 'a member cannot move to another group',
         evidence,
-        action: `put ${path} back as it was. For other groups, restore a backup into a new cluster`,
+        action: `revert ${path}. To change groups, restore a backup into a new cluster`,
       },
       requeueAfterMs: 10_000,
     };

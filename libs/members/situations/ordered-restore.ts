@@ -21,8 +21,8 @@ export const noting: Situation = {
     const wanted: Notes = { seeds, lastNumber: Math.max(0, seeds - 1), formed, version };
     if (isDeepStrictEqual(notes, wanted)) return undefined;
     const why = formed
-      ? 'its members have their data, and backups can be made'
-      : `${seeds} members begin with the backup`;
+      ? 'its members have their data, and can be backed up'
+      : `restoring ${seeds} members from the backup`;
     return { message: why, steps: [recordNotes(world, wanted, why)], requeueAfterMs: 100 };
   },
 };

@@ -42,9 +42,9 @@ export const starting: Situation = {
     const name = memberName(cluster.name, missing);
     const place = `member ${numbers.indexOf(missing) + 1} of ${numbers.length}`;
     const why = returns(missing)
-      ? 'its claim keeps its data, so it returns'
+      ? 'recreated with the data on its PVC'
       : `${place}, and all before it are ready`;
-    return { message: `${name} is started: ${why}`, steps: createMember(world, missing, undefined, why) };
+    return { message: `starting ${name}: ${why}`, steps: createMember(world, missing, undefined, why) };
   },
 };
 
@@ -68,8 +68,8 @@ export const stopping: Situation = {
     // One at a time. A surplus member may still be terminating for another reason, such as an image change.
     const ending = pods.find((pod) => pod.deleting || (pod !== last && isChanging(pod)));
     if (ending && (ending === last || servesIn(world, last)))
-      return { message: `${ending.name} is ending`, about: [ending.name] };
-    const why = `pod ${last.name}: ${pods.length} members, ${template.members} wanted; its claim keeps its data`;
+      return { message: `${ending.name} is terminating`, about: [ending.name] };
+    const why = `pod ${last.name}: ${pods.length} members, ${template.members} wanted; its PVC is retained`;
     return { message: why, steps: [{ ...deletePod(last, why), disruptive: true }] };
   },
 };
@@ -128,5 +128,5 @@ export const renewing: Situation = { reason: 'Renewing', decide: (world) => rene
 
 export const well: Situation = {
   reason: 'Healthy',
-  decide: ({ pods }) => ({ message: `all well: ${pods.length} members are ready` }),
+  decide: ({ pods }) => ({ message: `healthy: ${pods.length} members are ready` }),
 };

@@ -18,7 +18,7 @@ function stepOf({ rules, cluster, template }: World, step: string, why: string):
     from: template.password?.secret ?? null,
     ...(template.password?.members === true && { hasMembers: true }),
   };
-  return { step, subject: name, why: `secret ${name}: ${why}`, args };
+  return { step, subject: name, why: `Secret ${name}: ${why}`, args };
 }
 
 /** The password is retained as long as the PVCs, unless those are about to be deleted. */
@@ -41,30 +41,30 @@ export function mendPassword(world: World): Step[] {
       })),
     ],
   };
-  const why = `secret ${name}: stays as long as the claims do, whose data it opens`;
+  const why = `Secret ${name}: retained as long as the PVCs, whose data needs this password`;
   return [{ step: 'keepPassword', subject: name, why, args }];
 }
 
 const lost = ({ cluster, template }: World): Blocked => ({
-  rule: 'nobody comes to members without the password that they have',
-  evidence: `secret ${passwordSecretName(cluster.name)} is gone, and members still ask for what it held`,
-  action: `create it again, with the password of before as its entry "password"${template.password?.members ? ', and that of members as "members"' : ''}. A member that still runs has the values: kubectl exec POD -- printenv`,
+  rule: "Quorate needs the members' current password to manage them",
+  evidence: `Secret ${passwordSecretName(cluster.name)} is gone, and the members still require its password`,
+  action: `recreate it with the previous password in the key "password"${template.password?.members ? ', and the members\' password in "members"' : ''}. A running member has the values: kubectl exec POD -- printenv`,
 });
 
 /** A Secret with this name already exists. */
 const taken = ({ cluster }: World): Blocked => ({
-  rule: 'members have a password of their own, which Quorate makes',
-  evidence: `secret ${passwordSecretName(cluster.name)} was there before, and has no entry "members"`,
+  rule: 'members need a separate password, which Quorate generates',
+  evidence: `Secret ${passwordSecretName(cluster.name)} already existed, and has no key "members"`,
   action:
-    'put the password for clients into a Secret of another name, name that in the spec, and delete this one',
+    'move the client password to a Secret with another name, reference that in the spec, and delete this one',
 });
 
 const foreign = ({ cluster, rules }: World): Decided => {
   const name = passwordSecretName(cluster.name);
   const label = `kubectl label secret ${name} ${labels.engine}=${rules.name} ${labels.cluster}=${cluster.name}`;
   const blocked: Blocked = {
-    rule: 'a Secret that Quorate has not made is not changed',
-    evidence: `this cluster keeps its password in a Secret ${name}, and somebody else has made one of that name`,
+    rule: 'Quorate does not change a Secret that it did not create',
+    evidence: `this cluster stores its password in Secret ${name}, but an unrelated Secret has that name`,
     action: `choose another name for this cluster. If the Secret is meant for it, and Quorate may write to it: ${label}`,
   };
   return { message: blocked.evidence, blocked, requeueAfterMs: 2000 };
@@ -91,14 +91,14 @@ export const passwordMissing: Situation = {
       return { message: 'the password is lost', about: holders, blocked: lost(world), requeueAfterMs: 5000 };
     if (!world.template.password) return undefined;
     const why = 'the password of clients and members';
-    return { message: `${why} is made`, steps: [stepOf(world, 'createPassword', why)], requeueAfterMs: 500 };
+    return { message: `creating ${why}`, steps: [stepOf(world, 'createPassword', why)], requeueAfterMs: 500 };
   },
 };
 
 const stages = {
-  next: 'all members take the new password, too, so it is the one to use from now on',
-  previous: 'all members use the new password, so that of before ends',
-  first: 'members take another password, too',
+  next: 'all members accept the new password, so it becomes the current one',
+  previous: 'all members use the new password, so the old one is revoked',
+  first: 'rotating the password: members accept both for now',
 };
 
 export const passwordChanging: Situation = {

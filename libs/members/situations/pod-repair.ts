@@ -29,7 +29,7 @@ export const versionCorrected: Situation = {
     const began = lowestVersion(ran);
     const version = began ?? wantedVersion;
     if (notes.version === version) return undefined;
-    const reason = began === undefined ? 'no member has run yet' : 'a member has run with it already';
+    const reason = began === undefined ? 'no member has run yet' : 'a member has already run it';
     const why = `version ${version} instead of ${notes.version}: ${reason}`;
     return {
       message: why,
@@ -57,9 +57,9 @@ export const imageCorrected: Situation = {
         pod.image !== template.imageOf(versionOf(pod)),
     );
     if (pods.length === 0) return undefined;
-    const why = 'no container has run with the one before';
+    const why = 'no container has run the previous one';
     return {
-      message: `${namesOf(pods)}: given another image, because ${why}`,
+      message: `${namesOf(pods)}: changing the image, because ${why}`,
       steps: pods.map((pod) => setImage(world, pod, versionOf(pod), why)),
       requeueAfterMs: 500,
     };
@@ -77,15 +77,15 @@ export const specCorrected: Situation = {
     );
     const steps: Step[] = [
       ...pods.map((pod) =>
-        deleteUnused('pod', pod, 'no node took it, so it is made again as the spec says now'),
+        deleteUnused('pod', pod, 'it was never scheduled, so it is recreated from the current spec'),
       ),
       ...claims.map((claim) =>
-        deleteUnused('claim', claim, 'no volume was found for it, so it is made again as the spec says now'),
+        deleteUnused('claim', claim, 'it was never bound, so it is recreated from the current spec'),
       ),
     ];
     if (steps.length === 0) return recreateCrashing(world);
     return {
-      message: `${namesOf([...pods, ...claims])}: waited in vain, and made again as the spec says now`,
+      message: `${namesOf([...pods, ...claims])}: still Pending, and recreated from the current spec`,
       steps,
       requeueAfterMs: 300,
     };
@@ -115,7 +115,7 @@ export const claimMissing: Situation = {
     );
     const steps = waiting.flatMap(({ name }) => createClaim(world, memberNumber(cluster.name, name) ?? 0));
     if (steps.length === 0) return undefined;
-    return { message: `${namesOf(waiting)}: the claim that it waits for is missing`, steps };
+    return { message: `${namesOf(waiting)}: its PVC is missing`, steps };
   },
 };
 
@@ -130,7 +130,7 @@ export const diskGone: Situation = {
       (pod) => isUnscheduled(pod) && pod.claimName && !isKept(claimOfPod(world, pod)),
     );
     if (!world.notes?.formed || pods.length === 0) return undefined;
-    const why = 'its claim is gone, so another member takes its place';
+    const why = 'its PVC is gone, so a new member replaces it';
     return {
       message: `${namesOf(pods)}: ${why}`,
       steps: pods.map((pod) => deleteUnused('pod', pod, why)),
@@ -164,7 +164,7 @@ export const podFinished: Situation = {
   decide({ pods }) {
     const pod = pods.find((candidate) => isFinished(candidate) && !candidate.deleting);
     if (!pod) return undefined;
-    const why = `pod ${pod.name}: it has ended for good (${pod.phase}${pod.trouble ? `, ${pod.trouble}` : ''}), so it is deleted and made again`;
+    const why = `pod ${pod.name}: it has terminated (${pod.phase}${pod.trouble ? `, ${pod.trouble}` : ''}), so it is recreated`;
     return { message: why, steps: [deletePod(pod, why)], requeueAfterMs: 300 };
   },
 };

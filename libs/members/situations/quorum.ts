@@ -27,16 +27,16 @@ export const formingWith = (foundersOf: (notes: Notes) => number[]): Situation =
       return {
         message: `${missing.length} of ${notes.seeds} members have no pod yet`,
         steps: missing.flatMap((number) =>
-          createMember(world, number, foundersOf(notes), 'the cluster begins with it'),
+          createMember(world, number, foundersOf(notes), 'an initial member of the cluster'),
         ),
       };
     if (serving < notes.seeds)
       return {
-        message: `${serving} of ${notes.seeds} members serve`,
+        message: `${serving} of ${notes.seeds} members are available`,
         steps: mendServices(world, false),
         requeueAfterMs: 500,
       };
-    const why = `the cluster has formed: all ${notes.seeds} members serve`;
+    const why = `bootstrap complete: all ${notes.seeds} members are available`;
     return { message: why, steps: [recordNotes(world, { ...notes, formed: true }, why)] };
   },
 });
@@ -49,7 +49,7 @@ export const returning: Situation = {
     const numbers = memberNumbers(world);
     const missing = numbers.filter((number) => !podOf(world, number));
     if (missing.length === 0) return undefined;
-    const why = 'its claim keeps its data, so it returns';
+    const why = 'recreated with the data on its PVC';
     return {
       message: `${missing.length} members have no pod: ${why}`,
       steps: missing.flatMap((number) => createMember(world, number, numbers, why)),
@@ -74,7 +74,7 @@ export const versionProven: Situation = {
     const { notes, pods, wantedVersion: version } = world;
     const proof = pods.find((pod) => pod.version === version && servesIn(world, pod));
     if (!notes || notes.version === version || !proof) return undefined;
-    const why = `version ${version}: ${proof.name} runs it, so pods made from now on run it, too`;
+    const why = `version ${version}: ${proof.name} runs it, so new pods use it too`;
     return { message: why, about: [proof.name], steps: [recordNotes(world, { ...notes, version }, why)] };
   },
 };

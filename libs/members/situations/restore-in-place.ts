@@ -26,19 +26,19 @@ export const replacing: Situation = {
     const { replacement } = resource;
     // An altered annotation is ignored. The Restore rewrites it.
     if (!replacement || replacement === 'damaged') return undefined;
-    const why = `it begins anew with the backup in ${replacement.folder}`;
+    const why = `restoring in place from the backup in ${replacement.folder}`;
     // The log archiver would mistake the new members' log for the old one.
     const keeper = keeperOf(world);
     const left = [...pods, ...claims, ...budgets, ...(keeper ? [keeper] : [])];
     if (left.length > 0) {
       const aside = (claim: ClaimFact) =>
-        keepClaim(claim, keptUntilMs(world), 'a restore replaces what it has', true);
+        keepClaim(claim, keptUntilMs(world), 'a restore replaces its data', true);
       // Kubernetes does not remove pods from a lost node. Any log that this one still archives belongs to the old
       // data.
       const message =
         keeper && left.length === 1
-          ? `${why}: first pod ${keeper.name} ends; if its node is gone, kubectl -n ${world.cluster.namespace} delete pod ${keeper.name} --force`
-          : `${why}: first ${pods.length} members end, and their claims are put aside`;
+          ? `${why}: waiting for pod ${keeper.name} to terminate; if its node is gone, kubectl -n ${world.cluster.namespace} delete pod ${keeper.name} --force`
+          : `${why}: stopping ${pods.length} members and retaining their PVCs`;
       return {
         message,
         about: left.map(({ name }) => name),

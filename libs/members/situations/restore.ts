@@ -42,14 +42,14 @@ export const loadingInto = <Where extends World>(
     if (pods.filter((pod) => servesIn(world, pod)).length < notes.seeds) return undefined;
     const { loaders } = facts;
     const waits = { requeueAfterMs: 1000 };
-    if (!loaders?.ok) return { message: 'the pod that brings the backup cannot be read', ...waits };
+    if (!loaders?.ok) return { message: 'the restore pod cannot be read', ...waits };
     const pod = loaders.value.find(({ name }) => name === loaderName(world));
     if (pod?.isVerified) {
       const { loading, ...loaded } = notes;
-      const why = `pod ${pod.name} has brought the backup in`;
+      const why = `pod ${pod.name} has loaded the backup`;
       return loading && { message: why, steps: [recordNotes(world, loaded, why)], requeueAfterMs: 100 };
     }
-    const message = `pod ${loaderName(world)}: brings the backup in ${origin.folder}`;
+    const message = `pod ${loaderName(world)}: loading the backup in ${origin.folder}`;
     // Two loaders would mistake each other's messages for their own.
     if (!pod)
       return {
@@ -61,20 +61,20 @@ export const loadingInto = <Where extends World>(
       const more = pod.trouble ?? (pod.progress && howFar(pod.progress));
       return { message: more ? `${message}: ${more}` : message, about: [pod.name], ...waits };
     }
-    const evidence = `pod ${pod.name}: ${pod.failed?.message ?? 'ended without a word'}`;
+    const evidence = `pod ${pod.name}: ${pod.failed?.message ?? 'exited without a termination message'}`;
     if (pod.failed?.retryable === false) {
-      const rule = 'a cluster that is to begin with a backup never begins without it';
-      const action = `mend that, and kubectl delete pod ${pod.name}; or restore another backup`;
+      const rule = 'a cluster that is being restored never starts without its backup';
+      const action = `fix that, then kubectl delete pod ${pod.name}; or restore another backup`;
       return { message: evidence, blocked: { rule, evidence, action }, requeueAfterMs: 10_000 };
     }
-    return { message: evidence, steps: tryAgain(pod, 'the backup is brought anew', nowMs), ...waits };
+    return { message: evidence, steps: tryAgain(pod, 'retrying the restore', nowMs), ...waits };
   },
 });
 
 function howFar({ stage, percent, sizeBytes }: FillProgress): string {
   const size = sizeText(sizeBytes);
-  if (stage === 'finishing') return `all ${size} are sent, and the members finish their work on it`;
-  return `${percent}% of ${size} are ${stage === 'checking' ? 'checked' : 'sent'}`;
+  if (stage === 'finishing') return `all ${size} sent; waiting for the members to apply it`;
+  return `${percent}% of ${size} ${stage === 'checking' ? 'verified' : 'sent'}`;
 }
 
 /**
@@ -88,7 +88,7 @@ export const loaderLeft: Situation = {
     const left = (facts.loaders?.ok ? facts.loaders.value : []).filter(
       ({ name, deleting }) => !deleting && (isOpen(notes) || name !== loaderName(world)),
     );
-    const why = 'it has no backup to bring any more';
+    const why = 'this restore pod is no longer needed';
     if (left.length === 0) return undefined;
     return {
       message: `pod ${left[0]?.name}: ${why}`,

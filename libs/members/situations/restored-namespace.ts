@@ -1,4 +1,5 @@
 import type { ClaimFact, Facts } from '../facts/facts.ts';
+import { kindName } from '../names.ts';
 import { deletions } from '../steps/deletions.ts';
 import type { Decided } from '../world.ts';
 import { firstTier } from './deletion.ts';
@@ -28,9 +29,9 @@ export function afterRestore(facts: Facts): Decided | undefined {
     const message = `waiting until the restored pods have started, so that their volumes are complete: ${filling.join(', ')}`;
     return { message, about: filling, requeueAfterMs: 2000 };
   }
-  const why = 'it was restored without its owner, and is made again';
+  const why = 'it was restored without its owner reference, and is recreated';
   return {
-    message: `the namespace was restored: ${copies.objects.length} ${copies.type}(s) are made again`,
+    message: `the namespace was restored: recreating ${copies.objects.length} ${kindName(copies.type)}(s)`,
     steps: deletions(copies, why),
     requeueAfterMs: 1000,
   };

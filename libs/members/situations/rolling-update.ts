@@ -39,7 +39,7 @@ export function renewalOf(
   const isRestoring = wantsBackupAgain(world, pod);
   if (paths.length === 0 && !isRestoring) return undefined;
   const changed = paths.length > 0 ? [`${paths.join(', ')} changed`] : [];
-  const because = [...changed, ...(isRestoring ? ['it has begun with its backup'] : [])].join(', and ');
+  const because = [...changed, ...(isRestoring ? ['its restore has finished'] : [])].join(', and ');
   if (isOther && !isSame(template.version, version)) return { because, by: 'image', version };
   const isOnly = (...some: string[]) => !isRestoring && paths.every((each) => some.includes(each));
   if (isOnly(path.version, path.image)) return { because, by: 'image', version };
@@ -72,9 +72,9 @@ export function lossBy(world: World, pod: PodFact, { by, because }: Renewal): Bl
   const claim = claimOfPod(world, pod);
   if (by !== 'pod' || !claim || isKept(claim)) return undefined;
   return {
-    rule: 'no pod is made again whose data would go with it',
-    evidence: `${because}, and the claim ${name} is being deleted: it is gone as soon as its pod ends`,
-    action: `see that other members have its data, or save it; then kubectl delete pod ${name}`,
+    rule: 'a pod is not recreated if that would lose its data',
+    evidence: `${because}, but PVC ${name} is being deleted, and disappears when its pod terminates`,
+    action: `check that other members have its data, or back it up; then kubectl delete pod ${name}`,
   };
 }
 

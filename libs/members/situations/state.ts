@@ -18,8 +18,7 @@ export const notesDamaged: Situation = {
       blocked: {
         rule: 'a cluster is never bootstrapped twice',
         evidence: `the annotation ${notesAnnotation} exists but cannot be read, and nothing else of the cluster is left`,
-        action:
-          'put the annotation back as it was, or delete the resource and create it again for an empty cluster',
+        action: 'restore the annotation, or delete and recreate the resource for an empty cluster',
       },
     };
   },
@@ -41,7 +40,7 @@ export const notesLost: Situation = {
     const version = lowestVersion(versions) ?? world.wantedVersion;
     const lost: Notes = { seeds: 0, lastNumber: highestNumber(world), formed: true, version };
     const notes = notesOn(world.cluster.name, world.claims) ?? lost;
-    const why = `the annotation ${notesAnnotation} is written again: it was removed, and the cluster still exists`;
+    const why = `rebuilding the annotation ${notesAnnotation}: it was removed, but the cluster still exists`;
     return { message: why, steps: [recordNotes(world, notes, why)], requeueAfterMs: 100 };
   },
 };
@@ -61,15 +60,15 @@ export const notesOutdated = <Where extends World>(
     const { loading, ...loaded } = notes;
     const open = loading && openService(world);
     if (open) {
-      const why = `the notes say that its backup is still to be brought in, but ${open}`;
+      const why = `the stored state says that the backup is not loaded yet, but ${open}`;
       return { message: why, steps: [recordNotes(world, loaded, why)], requeueAfterMs: 100 };
     }
     const hasFormed = notes.formed ? undefined : (objectsOfFormed(world) ?? evidenceOf(world, notes));
     const given = lastNumberOfServices(world);
     if (!hasFormed && given <= notes.lastNumber) return undefined;
     const why = hasFormed
-      ? `the notes say that the cluster has not formed, but it has: ${hasFormed}`
-      : `the notes say that member number ${notes.lastNumber} was given last, but service ${world.cluster.name} says ${given}`;
+      ? `the stored state says that the cluster is not bootstrapped, but ${hasFormed}`
+      : `the stored state has ${notes.lastNumber} as the last member number, but Service ${world.cluster.name} has ${given}`;
     // New ordinals are assigned only after the cluster has formed.
     const corrected = { ...notes, lastNumber: highestNumber(world), formed: true };
     return { message: why, steps: [recordNotes(world, corrected, why)], requeueAfterMs: 100 };
@@ -79,14 +78,14 @@ export const notesOutdated = <Where extends World>(
 /** Objects that are created or opened only after the cluster is recorded as formed. */
 function objectsOfFormed(world: World): string | undefined {
   const [budget] = world.budgets;
-  return openService(world) ?? (budget && `disruption budget ${budget.name} exists`);
+  return openService(world) ?? (budget && `PDB ${budget.name} exists`);
 }
 
 function openService({ rules, cluster, template, services }: World): string | undefined {
   const client = clientServiceName(cluster.name);
   const open = serviceShape(clientService(rules, cluster, template, true));
   const isOpen = services.some(({ name, shape }) => name === client && shape === open);
-  return isOpen ? `service ${client} leads to its members` : undefined;
+  return isOpen ? `Service ${client} selects its members` : undefined;
 }
 
 /**
@@ -95,14 +94,14 @@ function openService({ rules, cluster, template, services }: World): string | un
  */
 export const votersNotedBy = <Where extends World>(
   votersOf: (world: Where) => string[] | undefined,
-  forWhen = 'they have no majority',
+  forWhen = 'quorum is lost',
 ): Situation<Where> => ({
   reason: 'VotersNoted',
   decide(world) {
     const { notes } = world;
     const voters = votersOf(world);
     if (!notes || !voters || notes.voters?.join() === voters.join()) return undefined;
-    const why = `${voters.join(', ')} vote: noted for when ${forWhen}`;
+    const why = `recording the voters ${voters.join(', ')}, in case ${forWhen}`;
     return { message: why, steps: [recordNotes(world, { ...notes, voters }, why)], requeueAfterMs: 100 };
   },
 });

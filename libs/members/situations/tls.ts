@@ -11,8 +11,8 @@ export const announced: Situation = {
     if (!isTurning && !portBefore) return undefined;
     const clients = isTurning
       ? `clients ${spec.tls ? 'without' : 'with'} TLS`
-      : `clients that come as before, to port ${portBefore?.port},`;
-    const message = `all well; ${clients} are refused when applications have had time to read how they are to connect`;
+      : `clients of the old port ${portBefore?.port}`;
+    const message = `healthy; ${clients} will be refused once applications have had time to reload the binding Secret`;
     return { message, requeueAfterMs: 5000 };
   },
 };

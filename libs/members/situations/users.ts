@@ -15,7 +15,7 @@ function unread({ template, facts }: World, present: AccessFact): Decided | unde
     read &&
     template.users?.filter(({ name }) => !Object.hasOwn(present.users, name) && !Object.hasOwn(read, name));
   return missing?.length
-    ? { message: `${missing.length} users are yet to be made`, requeueAfterMs: 1000 }
+    ? { message: `${missing.length} users are not created yet`, requeueAfterMs: 1000 }
     : undefined;
 }
 

@@ -6,7 +6,7 @@ const unitsMs = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_00
 
 const written = /^(0|[1-9][0-9]{0,5}[smhdw])$/;
 
-const error = 'must be a length of time in s, m, h, d or w, e.g. 12h or 2w; or 0';
+const error = 'must be a duration in s, m, h, d or w, e.g. 12h or 2w; or 0';
 
 export const duration = z.union(
   [z.number().int().min(0, error).max(0, error), z.string().regex(written, error)],

@@ -49,10 +49,10 @@ export function checkExternalAccess(
   if (!users)
     refuse(
       [],
-      'without spec.users, whoever reaches it could read and delete everything: add them, or "users: []"',
+      'needs spec.users, or any external client could read and delete all data: add users, or "users: []"',
     );
   if (asked.type === 'LoadBalancer' && isIp(asked.host))
-    refuse(['host'], 'each member has a name below this one, so it cannot be an address');
+    refuse(['host'], 'must be a DNS name, not an IP address, because each member gets a subdomain of it');
 }
 
 /** Extra subject alternative names for external access. */

@@ -23,7 +23,7 @@ export const quantity = z.string().regex(/^[0-9]+(\.[0-9]+)?([EPTGMk]i?|Ki|m)?$/
 /** An image whose tag is `spec.version`. Not a pattern of the CRD: a stored resource that fails one cannot be patched. */
 export const repository = z
   .string()
-  .refine((image) => /^(.*\/)?[^/:@]+$/.test(image), 'must have no tag: write that in spec.version');
+  .refine((image) => /^(.*\/)?[^/:@]+$/.test(image), 'must have no tag: set the tag in spec.version');
 
 export const keepAfterDelete = duration
   .optional()
@@ -34,7 +34,7 @@ export const keepAfterDelete = duration
 
 export const replaceAfter = z
   .string()
-  .regex(/^(never|[1-9][0-9]{0,5}[smhdw])$/, 'a length of time, e.g. "1h", or "never"')
+  .regex(/^(never|[1-9][0-9]{0,5}[smhdw])$/, 'a duration, e.g. "1h", or "never"')
   .optional()
   .describe(
     'How long to wait before replacing a member on a NotReady node, e.g. "1h". Defaults to 30 minutes. With ' +

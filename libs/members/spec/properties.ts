@@ -3,7 +3,7 @@
 export const propertyProblem = (value: unknown): string | undefined =>
   ['string', 'number', 'boolean'].includes(typeof value) && !/[\n\r]/.test(String(value))
     ? undefined
-    : 'must be a text without line breaks, a number, true or false';
+    : 'must be a single-line string, a number, true or false';
 
 export const propertyLine = (name: string, value: unknown): string =>
   `${name}=${String(value).replaceAll('\\', '\\\\')}\n`;

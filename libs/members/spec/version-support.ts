@@ -58,10 +58,10 @@ export function versionSupported(
     type,
     status: 'True',
     reason: 'Supported',
-    message: `${product} ${series.name} is supported by its makers`,
+    message: `${product} ${series.name} is supported upstream`,
   };
 }
 
 /** The message for an invalid `spec.version`. YAML reads 17.10 as the number 17.1. */
 export const wholeVersion = (versions: Versions): string =>
-  `must be a whole version in quotes, e.g. "${versions.default}"`;
+  `must be a full version in quotes, e.g. "${versions.default}"`;

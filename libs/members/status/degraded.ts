@@ -84,9 +84,7 @@ function conditionOf(world: World, causes: Cause[]): Condition {
       .filter((pod) => !servesIn(world, pod) || isSilent(pod))
       .map((pod) => notServing(world, pod));
     const message =
-      unready.length > 0
-        ? `not ready, and no fault is known yet: ${unready.join(', ')}`
-        : 'nothing hinders the cluster';
+      unready.length > 0 ? `not ready, and no fault is known yet: ${unready.join(', ')}` : 'no problem found';
     return { type: 'Degraded', status: 'False', reason: 'NoHindrance', message };
   }
   // One sentence for all objects with the same problem.
@@ -127,12 +125,12 @@ function nodeCause(world: World, pod: PodFact): Cause[] {
   const said =
     node === null
       ? {
-          problem: `its node ${nodeName} does not exist any more`,
+          problem: `its node ${nodeName} no longer exists`,
           action: 'nothing: Kubernetes deletes such pods after a minute or two',
         }
       : {
           problem: `its node ${nodeName} is not ready (${plain(node.words)})`,
-          action: `bring the node back; if its machine is gone for good, kubectl delete node ${nodeName}`,
+          action: `bring the node back; if it is permanently lost, kubectl delete node ${nodeName}`,
         };
   return [{ reason: 'NodeNotReady', object, ...said, sinceMs: node?.sinceMs ?? 0 }];
 }
@@ -141,14 +139,14 @@ function nodeCause(world: World, pod: PodFact): Cause[] {
 function terminatingCause(world: World, pod: PodFact): Cause[] {
   if (pod.endsByMs === null) return [];
   const isLost = badNode(world, pod) !== undefined;
-  const why = isLost ? `its node ${pod.nodeName} does not confirm it` : 'it has not';
+  const why = isLost ? `its node ${pod.nodeName} has not confirmed that` : 'it has not';
   const wait = `see what it waits for: kubectl describe pod ${pod.name}`;
-  const force = `if the machine is gone for good, kubectl delete node ${pod.nodeName}; or, only if its process certainly runs no more, kubectl delete pod ${pod.name} --force --grace-period=0`;
+  const force = `if the node is permanently lost, kubectl delete node ${pod.nodeName}; or, only if you are sure that the process has stopped, kubectl delete pod ${pod.name} --force --grace-period=0`;
   return [
     {
       reason: 'PodTerminating',
       object: pod.name,
-      problem: `it should have ended by ${new Date(pod.endsByMs).toISOString()} and ${why}`,
+      problem: `it should have terminated by ${new Date(pod.endsByMs).toISOString()}, but ${why}`,
       action: isLost ? force : wait,
       sinceMs: pod.endsByMs,
     },
@@ -163,8 +161,8 @@ function claimTerminatingCause({ claims }: World, { name, claimName, hasRun, del
     {
       reason: 'ClaimTerminating',
       object: name,
-      problem: 'its claim is being deleted, and is gone as soon as its pod ends',
-      action: 'see that other members have its data, or save it, before its pod ends',
+      problem: 'its PVC is being deleted, and disappears when its pod terminates',
+      action: 'check that other members have its data, or back it up, before its pod terminates',
       sinceMs: 0,
     },
   ];
@@ -188,12 +186,12 @@ function podCause(world: World, pod: PodFact): Cause[] {
 function roomCause(world: World, { name: object }: PodFact): Cause[] {
   const said = world.facts.members[object];
   if (said === undefined || !world.rules.lacksRoom?.(said)) return [];
-  const problem = 'it has failed to write its files lately, as on a full disk, and may refuse writes';
+  const problem = 'it recently failed to write to its volume, which may be full, and it may refuse writes';
   return [{ reason: 'DiskFull', object, problem, action: makeRoom(world), sinceMs: 0 }];
 }
 
 const makeRoom = ({ template }: World): string =>
-  `raise the size in ${template.paths.claim}, or make room on the node if its volumes share a disk; delete none of the member's files`;
+  `raise the size in ${template.paths.claim}, or free disk space on the node if its volumes share a disk; do not delete the member's files`;
 
 /** A pod that cannot be scheduled because of its PVC. */
 function claimCause(
@@ -207,8 +205,8 @@ function claimCause(
   return {
     reason: 'ClaimPending',
     object: pod.name,
-    problem: `its claim is ${claim.phase} (storage class: ${storageClass}), so it cannot be scheduled: ${plain(words)}`,
-    action: `make that storage class, or a volume that fits, or correct ${world.template.paths.claim}`,
+    problem: `its PVC is ${claim.phase} (StorageClass: ${storageClass}), so it cannot be scheduled: ${plain(words)}`,
+    action: `create that StorageClass or a matching PersistentVolume, or correct ${world.template.paths.claim}`,
     sinceMs: Math.max(sinceMs, claim.createdAtMs),
   };
 }
@@ -230,7 +228,7 @@ function volumeCause(world: World, pod: PodFact, { sinceMs }: Hindrance): Cause 
   const { namespace } = world.cluster;
   // With gapless numbering, each member has its own data.
   const otherwise = world.rules.isGapless
-    ? `to give up its data: kubectl delete pvc,pod ${name} -n ${namespace}`
+    ? `to discard its data: kubectl delete pvc,pod ${name} -n ${namespace}`
     : `to replace the member: quorate replace ${name} -n ${namespace}`;
   return {
     reason: 'VolumeNodeUnavailable',
@@ -244,25 +242,26 @@ function volumeCause(world: World, pod: PodFact, { sinceMs }: Hindrance): Cause 
 const plain = (words: string): string => words.trim().replace(/\.$/, '');
 
 const problems: Record<Hindrance['reason'], string> = {
-  Unschedulable: 'no node takes its pod',
+  Unschedulable: 'its pod cannot be scheduled',
   ImagePull: 'its image cannot be pulled',
-  ContainerFailing: 'its container does not keep running',
-  PodFailed: 'its pod has ended for good',
-  ResizePending: 'its node does not give it the resources that are asked for',
+  ContainerFailing: 'its container keeps exiting',
+  PodFailed: 'its pod has terminated',
+  ResizePending: 'its node cannot provide the requested resources',
 };
 
 function actionFor({ template, rules, cluster }: World, reason: Hindrance['reason']): string {
   const replace = rules.isGapless
     ? ''
-    : `. If its files are damaged: quorate replace POD -n ${cluster.namespace}`;
+    : `. If its files are corrupt: quorate replace POD -n ${cluster.namespace}`;
   const actions: Record<Hindrance['reason'], string> = {
     Unschedulable:
-      'make room on a node, or uncordon one, or correct spec.pod (nodeSelector, affinity, tolerations, resources)',
-    ImagePull: `correct ${template.paths.image}, or spec.version, or let the node reach the registry`,
-    ContainerFailing: `read its log with kubectl logs POD; --previous shows the run before${replace}`,
-    PodFailed: 'see why with kubectl describe pod POD; if its claim is left, the member returns by itself',
+      'add node capacity, uncordon a node, or correct spec.pod (nodeSelector, affinity, tolerations, resources)',
+    ImagePull: `correct ${template.paths.image} or spec.version, or let the node reach the registry`,
+    ContainerFailing: `read its log with kubectl logs POD; --previous shows the last run${replace}`,
+    PodFailed:
+      'see why with kubectl describe pod POD; if its PVC still exists, the pod is recreated automatically',
     ResizePending:
-      'make room on the node, or correct spec.pod.resources, or delete the pod: it is made again where there is room',
+      'free capacity on the node, correct spec.pod.resources, or delete the pod so that it is scheduled again',
   };
   return actions[reason];
 }

@@ -17,7 +17,7 @@ export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
   if (unreadySinceMs !== undefined)
     return cause(
       'MemberNotReady',
-      'it runs, and has not been ready for a minute or more',
+      'it is running, but has been unready for at least a minute',
       unreadySinceMs + minuteMs,
       'logs',
     );
@@ -26,7 +26,7 @@ export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
   if (hasRun)
     return cause(
       'MemberNotReady',
-      'it runs, and has not become ready in ten minutes',
+      'it is running, but has not become ready in ten minutes',
       startingSinceMs + 10 * minuteMs,
       'logs',
     );
@@ -38,9 +38,9 @@ export function waitingCause({ facts }: World, pod: PodFact): Cause[] {
 export const growthCauses = ({ claims, facts }: World): Cause[] =>
   claims.flatMap(({ name, uid, size, growing, deleting }): Cause[] => {
     if (!growing || deleting) return [];
-    const words = facts.warnings?.[uid] ?? (growing.words || 'no resizer has taken it up');
+    const words = facts.warnings?.[uid] ?? (growing.words || 'no resizer has started the expansion');
     const action = growing.words.includes('FileSystemResizePending')
-      ? `this driver grows a file system when its pod starts: kubectl delete pod ${name}`
+      ? `this driver expands a file system only when its pod starts: kubectl delete pod ${name}`
       : `see what the storage driver needs: kubectl describe pvc ${name}`;
     const problem = `it has ${growing.capacity} of ${size}: ${words}`;
     return [

@@ -31,17 +31,17 @@ export function specApplied(world: World, advice: string, unused: string[] = [])
   if (older.size === 0 && growing.length > 0)
     return { type, status: 'False', reason: 'VolumesGrowing', message: growing.join(', ') };
   if (older.size === 0) {
-    const message = ['all members are as the spec asks for.', ...said].join(' ').replace(/\.$/, '');
+    const message = ['all members match the spec.', ...said].join(' ').replace(/\.$/, '');
     return { type, status: 'True', reason: 'AsAsked', message };
   }
   const names = [...new Set([...older.values()].flat())].sort();
   const paths = [...older.keys()].sort();
-  const changed = `${paths.join(', ')}: changed since ${names.join(', ')} ${names.length === 1 ? 'was' : 'were'} made.`;
+  const changed = `${paths.join(', ')}: changed since ${names.join(', ')} ${names.length === 1 ? 'was' : 'were'} created.`;
   const { claim } = world.template.paths;
   const how = [
     ...(paths.some((path) => path !== claim) ? [advice] : []),
-    ...[...unreached].map((why) => `Clients outside wait: ${why}.`),
-    ...(paths.includes(claim) ? [`${claim} applies to claims made from now on.`] : []),
+    ...[...unreached].map((why) => `External access is pending: ${why}.`),
+    ...(paths.includes(claim) ? [`${claim} applies only to new PVCs.`] : []),
   ];
   const message = [changed, ...how, ...said].join(' ').replace(/\.$/, '');
   return { type, status: 'False', reason: 'PodsOlder', message };

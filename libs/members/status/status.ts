@@ -96,7 +96,7 @@ export interface Health {
 export function statusFor(world: World, reason: string, { message }: Decided, health: Health): ClusterStatus {
   const { isMoving = false, currentVersion, targetVersion, formed } = health;
   const { serves, sentence, ready, unready, wanted, present } = health;
-  const sizeReached = `no member comes or goes, ${wanted} wanted`;
+  const sizeReached = `no scaling in progress, ${wanted} members wanted`;
   return {
     phase: !formed ? 'Creating' : serves ? 'Running' : 'Failed',
     members: { ready, unready },
@@ -119,7 +119,7 @@ export function statusFor(world: World, reason: string, { message }: Decided, he
       condition(
         ...(['Upgrading', targetVersion !== undefined] as const),
         ['RollingUpgrade', message],
-        ['NoUpgrade', 'no upgrade is under way'],
+        ['NoUpgrade', 'no upgrade in progress'],
       ),
       specApplied(world, health.advice),
     ],
@@ -147,7 +147,7 @@ export function statusOf(
     formed: notes?.formed ?? ready.length > 0,
     currentVersion: older?.version ?? version,
     targetVersion: older && version,
-    advice: 'They are changed one after another.',
+    advice: 'A rolling update applies the change.',
     ...health,
   });
 }

@@ -49,7 +49,7 @@ export const applyBinding =
     const { password } = entriesOf(secret);
     const authority = files ? entriesOf(await read(files.secret))[files.authority] : undefined;
     if (files && authority === undefined)
-      return { outcome: 'moved', detail: `secret ${files.secret} has no authority` };
+      return { outcome: 'moved', detail: `Secret ${files.secret} has no CA certificate` };
     const entries = bindingEntries(address, { password, authority });
     const data = dataOf(entries);
     const present = await read(metadata.name);
@@ -61,7 +61,7 @@ export const applyBinding =
       );
     }
     if (!isBindingOf(rules, key, present))
-      return { outcome: 'nothing', detail: 'it is not of this cluster, and is left alone' };
+      return { outcome: 'nothing', detail: 'it does not belong to this cluster, and is left unchanged' };
     const { uid = '' } = present.metadata;
     const before = Object.keys((present['data'] ?? {}) as object).map((entry) => [entry, null]);
     const { labels, ownerReferences } = metadata;

@@ -109,7 +109,7 @@ async function authorityFor(
   if (certificate !== undefined && before !== undefined && !renewsAuthority)
     return authorityOf({ certificate, key: before });
   if (before === undefined && !mayBegin)
-    return { outcome: 'moved', detail: `secret ${metadata.name} is gone, whose authority members trust` };
+    return { outcome: 'moved', detail: `Secret ${metadata.name} is gone, and the members trust its CA` };
   // Reuse the key, so that the old and new CA certificates validate each other's certificates.
   const authority = await createAuthority(metadata.name, validity(nowMs, authorityDays), before);
   const kept = await keep(metadata, { 'tls.crt': authority.certificate, 'tls.key': authority.key }, context);

@@ -34,7 +34,7 @@ export function takeConfig(
     const { key, kube, signal } = context;
     const pod = await kube.get(resourceTypes.pod, key.namespace, name, signal);
     if (pod?.metadata.uid !== uid || pod.metadata.deletionTimestamp !== undefined)
-      return { outcome: 'moved', detail: 'the pod is another one by now, or is being deleted' };
+      return { outcome: 'moved', detail: 'the pod was replaced, or is being deleted' };
     const before = pod.metadata.annotations?.[configAnnotation] ?? '';
     const run = runOf(pod);
     let taken: unknown;

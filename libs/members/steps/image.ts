@@ -34,14 +34,14 @@ export function setImage(rules: Rules): StepAction {
     const { name, uid, resourceVersion: seen, version, image } = args;
     const pod = (await kube.get(resourceTypes.pod, key.namespace, name, signal)) as Pod | undefined;
     if (pod?.metadata.uid !== uid || pod.metadata.deletionTimestamp !== undefined) {
-      return { outcome: 'moved', detail: 'the pod is another one by now, or is being deleted' };
+      return { outcome: 'moved', detail: 'the pod was replaced, or is being deleted' };
     }
     const { resourceVersion, annotations: noted } = pod.metadata;
     const present = noted?.[imageAnnotation] ?? pod.spec.containers.find(isMember)?.image;
     if (present === image && noted?.[versionAnnotation] === version)
-      return { outcome: 'nothing', detail: 'it has that image already' };
+      return { outcome: 'nothing', detail: 'it already has that image' };
     if (seen !== undefined && seen !== resourceVersion)
-      return { outcome: 'moved', detail: 'the pod has changed since it was seen' };
+      return { outcome: 'moved', detail: 'the pod has changed since it was read' };
     const containers = pod.spec.containers.map((container) =>
       isMember(container) ? { ...container, image } : container,
     );
@@ -60,10 +60,10 @@ export function setImage(rules: Rules): StepAction {
       // Admission rewrote the image to its previous value, so no container restarts.
       const none = { metadata: { uid, annotations: { [changedFromAnnotation]: null } } };
       await kube.patch(resourceTypes.pod, key.namespace, name, none, signal);
-      return { outcome: 'done', detail: `${image}, which is what it runs already` };
+      return { outcome: 'done', detail: `${image}, which it already runs` };
     } catch (error) {
       if (isError(error, 'KUBE_CONFLICT'))
-        return { outcome: 'moved', detail: 'the pod changed while it was looked at' };
+        return { outcome: 'moved', detail: 'the pod changed during this step' };
       throw error;
     }
   };

@@ -1,6 +1,7 @@
 import { isError, QuorateError } from '../../errors/catalogue.ts';
 import { controllerOf, type KubeObject, resourceTypes } from '../../kube/object.ts';
 import type { ActContext, StepOutcome } from '../../reconciler/contract.ts';
+import { kindName } from '../names.ts';
 import { isOfEarlier } from '../objects/owned.ts';
 import { firstStartAnnotation } from '../objects/pod.ts';
 import { annotationsOn } from '../objects/services.ts';
@@ -94,7 +95,10 @@ const hasSameOwner = (present: KubeObject, wanted: KubeObject): boolean =>
   controllerOf(present)?.uid === controllerOf(wanted)?.uid;
 
 export const nameTaken = (type: string, name: string): QuorateError =>
-  new QuorateError('NAME_TAKEN', `${type} ${name} exists and is not of this cluster`, { type, name });
+  new QuorateError('NAME_TAKEN', `${kindName(type)} ${name} exists and does not belong to this cluster`, {
+    type,
+    name,
+  });
 
 /** An existing object with that name counts as success only if this cluster owns it. */
 export async function createObject(
@@ -111,17 +115,17 @@ export async function createObject(
   const present = await context.kube.get(resourceTypes[type], namespace, name, context.signal);
   const isEarlier = present && isOfEarlier(present, controllerOf(object) ?? {});
   if (!present || isEarlier || present.metadata.deletionTimestamp !== undefined) {
-    return { outcome: 'moved', detail: `another ${type} named ${name} is being deleted` };
+    return { outcome: 'moved', detail: `another ${kindName(type)} named ${name} is being deleted` };
   }
   if (!hasSameOwner(present, object)) throw nameTaken(type, name);
   const { labels = {} } = object.metadata;
   const isFound = Object.entries(labels).every(
     ([label, value]) => present.metadata.labels?.[label] === value,
   );
-  if (isFound) return { outcome: 'nothing', detail: 'it exists already' };
+  if (isFound) return { outcome: 'nothing', detail: 'it already exists' };
   // Its labels were removed, so it was not observed.
   const labelled = await setLabels({ type, name, uid: present.metadata.uid ?? '', labels }, context);
-  return { ...labelled, detail: 'it exists already, and gets its labels back' };
+  return { ...labelled, detail: 'it already exists; its labels are restored' };
 }
 
 export interface NoteBegun {
@@ -179,7 +183,8 @@ export async function patchSeen(
   try {
     return done(await kube.patch(resourceTypes[type], key.namespace, name, patch, signal));
   } catch (error) {
-    if (isError(error, 'KUBE_CONFLICT')) return { outcome: 'moved', detail: 'it is another object by now' };
+    if (isError(error, 'KUBE_CONFLICT'))
+      return { outcome: 'moved', detail: 'it was replaced by another object' };
     throw error;
   }
 }
@@ -195,11 +200,10 @@ export async function deleteObject(args: DeleteObject, context: ActContext): Pro
       { uid, ...(resourceVersion === undefined ? {} : { resourceVersion }), ...(force && { force }) },
       context.signal,
     );
-    if (result === 'gone') return { outcome: 'nothing', detail: 'it was gone already' };
+    if (result === 'gone') return { outcome: 'nothing', detail: 'it was already gone' };
     return { outcome: 'done', object: { kind: resourceTypes[type].kind, name, uid } };
   } catch (error) {
-    if (isError(error, 'KUBE_CONFLICT'))
-      return { outcome: 'moved', detail: 'it is another object by now, or has changed' };
+    if (isError(error, 'KUBE_CONFLICT')) return { outcome: 'moved', detail: 'it was replaced or changed' };
     throw error;
   }
 }

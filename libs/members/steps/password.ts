@@ -75,5 +75,5 @@ const randomPassword = (): string => randomBytes(16).toString('hex');
 
 const missing = ({ from }: SetPassword): StepOutcome => ({
   outcome: 'moved',
-  detail: `secret ${from} has no entry "password" yet`,
+  detail: `Secret ${from} has no key "password" yet`,
 });

@@ -2,7 +2,7 @@ import type { Step } from '../../reconciler/contract.ts';
 import { sortedJson } from '../../reconciler/digest.ts';
 import { originAnnotation } from '../backup/origin.ts';
 import { type ClaimFact, isKept, type PodFact } from '../facts/facts.ts';
-import { memberName } from '../names.ts';
+import { kindName, memberName } from '../names.ts';
 import { templateFor } from '../objects/member-template.ts';
 import { memberPod } from '../objects/pod.ts';
 import { memberClaim } from '../objects/pvc.ts';
@@ -38,7 +38,7 @@ export function recordNotes<Stored extends Notes>(
 export function recordNumber(world: World, number: number): Step[] {
   const { notes } = world;
   if (!notes || notes.lastNumber >= number) return [];
-  const why = `member number ${number}: given now, and never again to another member`;
+  const why = `reserving member number ${number}, which is never reused`;
   return [recordNotes(world, { ...notes, lastNumber: number }, why)];
 }
 
@@ -55,7 +55,7 @@ export function createClaim(world: World, number: number): Step[] {
   if (origin && origin !== 'damaged')
     claim.metadata.annotations = { ...claim.metadata.annotations, [originAnnotation]: sortedJson(origin) };
   const args: CreateObject = { type: 'claim', object: claim };
-  const why = `claim ${claim.metadata.name}: keeps the data of the member`;
+  const why = `PVC ${claim.metadata.name}: holds the member's data`;
   return [{ step: 'createClaim', subject: claim.metadata.name, why, args }];
 }
 
@@ -94,7 +94,7 @@ export function deleteUnused(type: 'pod' | 'claim', fact: PodFact | ClaimFact, w
   const { name, uid, resourceVersion } = fact;
   const args: DeleteObject = { type, name, uid, resourceVersion };
   const step = type === 'pod' ? 'deletePod' : 'deleteClaim';
-  return { step, subject: name, why: `${type} ${name}: ${why}`, args };
+  return { step, subject: name, why: `${kindName(type)} ${name}: ${why}`, args };
 }
 
 /** Changes the image of a pod that is not in use, unless the pod has changed since it was observed. */

@@ -14,6 +14,6 @@ export const createRequest =
       return { outcome: 'done', object: { kind, name: metadata.name, uid: metadata.uid ?? '' } };
     } catch (error) {
       if (!isError(error, 'KUBE_EXISTS')) throw error;
-      return { outcome: 'nothing', detail: 'it has been asked for already' };
+      return { outcome: 'nothing', detail: 'it was already requested' };
     }
   };

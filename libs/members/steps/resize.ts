@@ -24,7 +24,7 @@ export function resizePod(rules: Rules): StepAction {
     const { key, kube, signal } = context;
     const pod = await kube.get(resourceTypes.pod, key.namespace, name, signal);
     if (pod?.metadata.uid !== uid || pod.metadata.deletionTimestamp !== undefined) {
-      return { outcome: 'moved', detail: 'the pod is another one by now, or is being deleted' };
+      return { outcome: 'moved', detail: 'the pod was replaced, or is being deleted' };
     }
     // A merge patch replaces the list of containers as a whole, so it must be that of the pod as it was just read.
     const { containers } = pod['spec'] as { containers: { name: string }[] };

@@ -56,7 +56,7 @@ export function recordNotes(resource: ResourceDefinition): StepAction {
     }
     for (const claim of claims) {
       const taken = await takeClaim(claim, context);
-      if (taken.outcome === 'moved') return { ...taken, detail: `claim ${claim.name}: ${taken.detail}` };
+      if (taken.outcome === 'moved') return { ...taken, detail: `PVC ${claim.name}: ${taken.detail}` };
     }
     return { outcome: 'done', object: { kind: type.kind, name, uid } };
   };

@@ -22,7 +22,7 @@ export async function changeAccess(
   for (const { name, secret: from, version } of users) {
     const { password } = entriesOf(await kube.get(resourceTypes.secret, key.namespace, from, signal));
     if (password === undefined || passwordVersion(password, secret) !== version)
-      return { outcome: 'moved', detail: `secret ${from} has changed meanwhile` };
+      return { outcome: 'moved', detail: `Secret ${from} has changed meanwhile` };
     await keeper.keepUser(name, password, version);
   }
   for (const { name, owner } of databases) await keeper.keepDatabase(name, owner);

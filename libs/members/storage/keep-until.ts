@@ -18,14 +18,14 @@ export function keepClaim(
 ): Step {
   const until = untilMs === null ? 'forever' : keepUntilText(untilMs);
   const args: KeepClaim = { name, uid, until, ...(isNobodys && { isNobodys }) };
-  const stays = untilMs === null ? 'stays until a person deletes it' : `stays until ${until}`;
-  return { step: 'keepClaim', subject: name, why: `claim ${name}: ${stays}: ${why}`, args };
+  const stays = untilMs === null ? 'retained until you delete it' : `retained until ${until}`;
+  return { step: 'keepClaim', subject: name, why: `PVC ${name}: ${stays}: ${why}`, args };
 }
 
 /** Detaches the PVC and retains it indefinitely. */
 export function orphanClaim({ name, uid }: ClaimFact, why: string): Step {
   const args: KeepClaim = { name, uid, until: null, isNobodys: true };
-  return { step: 'keepClaim', subject: name, why: `claim ${name}: ${why}`, args };
+  return { step: 'keepClaim', subject: name, why: `PVC ${name}: ${why}`, args };
 }
 
 /** Detached PVCs with a retention time, e.g. those that a restore replaced. */
@@ -41,7 +41,7 @@ export function endAside(facts: Pick<Facts, 'claims'>, nowMs: number): { steps: 
   return {
     steps: left
       .filter(({ leftMs }) => leftMs <= 0)
-      .map(({ claim }) => deleteClaim(claim, `claim ${claim.name}: the time that it was kept for is over`)),
+      .map(({ claim }) => deleteClaim(claim, `PVC ${claim.name}: its retention has expired`)),
     dueMs: Math.min(...left.filter(({ leftMs }) => leftMs > 0).map(({ leftMs }) => leftMs)),
   };
 }

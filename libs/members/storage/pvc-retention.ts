@@ -73,7 +73,7 @@ export function takeClaim(
     ...seen,
     annotations: { ...annotations, ...(found !== undefined && { [foundAnnotation]: found }) },
   };
-  return { step: 'takeClaim', subject: claim.name, why: `claim ${claim.name}: ${why}`, args };
+  return { step: 'takeClaim', subject: claim.name, why: `PVC ${claim.name}: ${why}`, args };
 }
 
 /** Repairs missing or wrong PVC annotations. This must precede any step that relies on them. */
@@ -88,7 +88,7 @@ export function mendClaims(world: World): Step[] {
       const isSame = isDeepStrictEqual(claim.afterDelete, afterDelete(template, own));
       const isMarked = !claim.isRestored && !(claim.isUnseen && hasData(claim) && notes?.formed !== false);
       if (isSame && claim.keepUntilMs === undefined && !claim.otherOwners && isMarked) return [];
-      return [takeClaim(world, claim, own, 'says what is to become of it when its cluster is deleted')];
+      return [takeClaim(world, claim, own, 'recording its retention after a deletion of the cluster')];
     });
 }
 
@@ -123,6 +123,6 @@ export function returned({ claims, cluster, rules }: World): Condition[] {
   if (found === undefined) return [];
   const { kind } = rules.resource;
   const selector = `${labels.engine}=${rules.name},${labels.cluster}=${cluster.name}`;
-  const message = `at ${found} it found the data of the deleted ${kind} of this name, and has it since. To begin empty, delete it, then its claims (kubectl -n ${cluster.namespace} delete pvc --selector ${selector}), and apply it again`;
+  const message = `at ${found} it adopted the data of the deleted ${kind} of this name. To start empty, delete it, then its PVCs (kubectl -n ${cluster.namespace} delete pvc --selector ${selector}), and apply it again`;
   return [{ type: 'Returned', status: 'True', reason: 'DataFound', message }];
 }

@@ -63,14 +63,13 @@ async function assertRenewedLate(story: Story): Promise<void> {
   await story.pass();
   for (const process of old) process.hiddenTicks = Number.POSITIVE_INFINITY;
   story.edit({ paused: false });
-  await story.until('all have read another one', () => !read(story).has(before));
+  await story.until('all members have loaded the new certificate', () => !read(story).has(before));
   await story.settle();
 }
 
 /** What holds for databases whose members restart for a new certificate, of a story of three that speak TLS. */
 export const renewals: Record<string, (story: Story) => Promise<void>> = {
-  'members restart for a new certificate in time, though another one never starts': assertRenewedInTime,
-  'no member restarts for a new certificate that the others need': assertSpared,
-  'members whose certificates have ended restart for another one, though nobody reaches them':
-    assertRenewedLate,
+  'members restart for a new certificate in time, even if one member never starts': assertRenewedInTime,
+  'a member that quorum needs does not restart for a new certificate': assertSpared,
+  'members with expired certificates restart for new ones, although they are unreachable': assertRenewedLate,
 };

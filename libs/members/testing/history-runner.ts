@@ -113,7 +113,8 @@ export class Teller<Spec, Told extends Story<Spec>> {
       kube
         .kept(resourceTypes.claim)
         .some((claim) => claim.metadata.uid === metadata.uid && !claim.metadata.deletionTimestamp);
-    if (isUsed && !claims.every(isThere)) this.fail('the data of a deleted cluster is gone before its time');
+    if (isUsed && !claims.every(isThere))
+      this.fail('the data of a deleted cluster is gone before its retention expired');
     this.apply(isUsed ? {} : this.story.annotations);
   }
 
@@ -129,7 +130,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
     this.delete();
     await this.live(10);
     const left = kube.kept(resourceTypes.claim).filter((claim) => controllerOf(claim));
-    if (left.length > 0) this.fail(`${left.length} claims are left`);
+    if (left.length > 0) this.fail(`${left.length} PVCs are left`);
     this.spec = spec;
     this.apply(this.story.annotations);
   }
@@ -238,7 +239,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
         .kept(resourceTypes.pod)
         .some((pod) => pod.metadata.name === subject && isReady(pod));
       if (takesAway && isServing && others.length > 0)
-        this.fail(`${subject} is taken away while ${others.join(', ')} ends`);
+        this.fail(`${subject} is disrupted while ${others.join(', ')} terminates`);
       const before = node.ending();
       const done = action(args, { key: ownKey, kube: mortal, signal });
       // What has happened meanwhile may fail a step, and that ends the pass.
@@ -274,21 +275,21 @@ export class Teller<Spec, Told extends Story<Spec>> {
       const isLost = blocked > passesToGiveUp && isRecoverable?.() === false;
       if (!isLost && count < passesToGoal - 1) continue;
       if (!plan.blocked || isRecoverable?.()) this.fail('the goal is not reached');
-      if (plan.steps.length > 0) this.fail('it is blocked and does something');
+      if (plan.steps.length > 0) this.fail('a blocked plan has steps');
       return;
     }
   }
 
   /** Whoever gives one image and then another, and then that one again, never ends. */
   noteImage(given: string): void {
-    if (this.images.has(given)) this.fail(`${given} again, and nobody has asked for that`);
+    if (this.images.has(given)) this.fail(`${given} again, without a request`);
     this.images.add(given);
   }
 
   assertBound(): void {
     const secrets = this.story.node.kube.kept(resourceTypes.secret);
     if (!secrets.some(({ metadata }) => metadata.name === bindingSecretName(key.name)))
-      this.fail('applications are not told how to connect');
+      this.fail('the binding Secret is missing');
   }
 
   assertNone(violations: string[]): void {

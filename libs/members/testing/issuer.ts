@@ -35,10 +35,10 @@ export async function assertIssuedByAnother(story: ReturnType<typeof storyWith>)
 
   const before = uids();
   story.edit({ tls: { issuerRef: { name: 'ours' } } });
-  await story.until('it says that nothing is issued', (plan) =>
+  await story.until('the status reports the missing certificate', (plan) =>
     /Issuer ours has not issued/.test(degradedIn(plan)),
   );
-  assert.deepEqual(uids(), before, 'nobody restarts for a certificate that is not there');
+  assert.deepEqual(uids(), before, 'no member restarts for a missing certificate');
 
   const authority = await createAuthority('ours', yearFrom(new Date(story.nowMs())));
   const certificate = asked();
@@ -50,11 +50,9 @@ export async function assertIssuedByAnother(story: ReturnType<typeof storyWith>)
     secret['data'] = dataOf(entries);
   };
   give(public_);
-  await story.until('it says that nobody is to be trusted', (plan) =>
-    /without ca\.crt/.test(degradedIn(plan)),
-  );
+  await story.until('the status reports the missing CA', (plan) => /without ca\.crt/.test(degradedIn(plan)));
   give({ ...public_, 'ca.crt': unknown ?? '' });
-  await story.until('all speak nothing but TLS', allIn(onlyTls));
+  await story.until('all members accept only TLS', allIn(onlyTls));
   await story.settle();
 
   story.edit({ tls: {} });
@@ -65,13 +63,13 @@ export async function assertIssuedByAnother(story: ReturnType<typeof storyWith>)
   assert.ok(asked());
 
   story.edit({ tls: undefined });
-  await story.until('nobody speaks TLS', allIn(0));
+  await story.until('no member uses TLS', allIn(0));
   await story.settle();
-  assert.equal(asked(), undefined, 'cert-manager is asked for nothing any more');
+  assert.equal(asked(), undefined, 'the Certificate is deleted');
   assert.equal(authorityIn(), '');
 
   story.edit({ tls: {} });
-  await story.until('all speak TLS again', allIn(onlyTls));
+  await story.until('all members use TLS again', allIn(onlyTls));
   await story.settle();
   assert.notEqual(authorityIn(), authority.certificate);
 }

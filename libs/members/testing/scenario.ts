@@ -72,7 +72,7 @@ export function storyWith(engine: Engine, node: SimulatedNode, spec: object) {
       }
     },
     settle: () =>
-      story.until('all is well', ({ reason, steps }) => reason === 'Healthy' && steps.length === 0),
+      story.until('it is healthy', ({ reason, steps }) => reason === 'Healthy' && steps.length === 0),
   };
   return story;
 }

@@ -14,7 +14,7 @@ export async function assertInTime(story: ReturnType<typeof storyWith>): Promise
     let toldAtMs = Number.POSITIVE_INFINITY;
     const last = isTls ? onlyTls : 0;
     story.edit({ tls: isTls ? {} : undefined });
-    await story.until(`all have turned to mode ${last}`, () => {
+    await story.until(`all members are in TLS mode ${last}`, () => {
       if (isToldTls() === isTls) toldAtMs = Math.min(toldAtMs, story.nowMs());
       const modes = story.tls().map(modeOf);
       const isLast = modes.includes(last);
@@ -32,7 +32,7 @@ export async function assertInTime(story: ReturnType<typeof storyWith>): Promise
 export async function assertReturnsWithTls(story: ReturnType<typeof storyWith>): Promise<void> {
   const { length: members } = story.pods();
   const returns = () =>
-    story.until('all is well again', ({ reason }) => {
+    story.until('it is healthy again', ({ reason }) => {
       const modes = story.tls().map(modeOf);
       assert.deepEqual(
         modes.filter((mode) => mode !== onlyTls),

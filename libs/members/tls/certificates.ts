@@ -163,13 +163,13 @@ export function certificateSteps(world: World): Step[] {
   if (!known.hasAuthority && isUsed) return [];
   const renewsAuthority = certificate ? isDue(certificate.authority, nowMs) : false;
   const why = !certificate
-    ? 'members speak TLS with it'
+    ? 'the members need it for TLS'
     : !known.hasAuthority
-      ? 'its authority is gone, and nobody trusts it yet'
+      ? 'its CA is gone, and no member trusts that CA yet'
       : renewsAuthority || isDue(certificate.own, nowMs)
-        ? `it ends on ${dateOf(certificate.own.untilMs)}, and is renewed`
+        ? `it expires on ${dateOf(certificate.own.untilMs)}, and is renewed`
         : names.some((name) => !certificate.names.includes(name))
-          ? 'it is to be good for other names'
+          ? 'its DNS names have changed'
           : undefined;
   if (why === undefined) return [];
   const args: IssueCertificate = {
@@ -244,11 +244,11 @@ const dateOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 
 /** The remedy if members trust a lost CA. `isValid`: their current certificate still works. */
 function wayOut({ cluster, pods }: World, isValid: boolean): string {
-  const again = `create secret ${authoritySecretName(cluster.name)} again as it was`;
-  if (isValid) return `${again}; or take spec.tls away, wait, and set it again`;
+  const again = `restore Secret ${authoritySecretName(cluster.name)}`;
+  if (isValid) return `${again}; or remove spec.tls, wait, and set it again`;
   // Without a PVC, the member's data exists only in its pod.
   if (pods.some(({ claimName }) => claimName === null)) return again;
-  return `${again}; or delete all pods of the cluster: they return with their data, and trust another`;
+  return `${again}; or delete all pods of the cluster: they return with their data and a new CA`;
 }
 
 /** Members whose restart for a new certificate is overdue, and whose loaded one expires soon. */
@@ -259,12 +259,12 @@ function outdatedCauses(world: World): Cause[] {
     const newest = certificateIn(world, ownCertificate(world.cluster.name));
     const noticeMs = newest ? noticeMsOf(newest.own) : 0;
     if (untilMs === undefined || untilMs - nowMs >= noticeMs) return [];
-    const ends = `${untilMs > nowMs ? 'ends' : 'has ended'} on ${dateOf(untilMs)}`;
-    const problem = `its member still has a certificate that ${ends}, and reads the new one when it restarts`;
+    const ends = `${untilMs > nowMs ? 'expires' : 'expired'} on ${dateOf(untilMs)}`;
+    const problem = `it still uses a certificate that ${ends}, and loads the new one when it restarts`;
     // While reconciliation is paused, a deleted pod is not recreated.
     const action = template.paused
       ? 'set spec.paused to false, so that it can restart'
-      : 'mend what keeps other members from being ready, since it restarts when they are; or, where they can spare it, delete its pod';
+      : 'fix the other members, because it restarts once they are ready; or delete its pod, if the cluster can tolerate that';
     return [
       { reason: 'CertificateExpiring', object: pod.name, problem, action, sinceMs: untilMs - noticeMs },
     ];
@@ -303,15 +303,15 @@ export function certificateCauses(world: World): Cause[] {
       // This reconcile issues it, and no member needs it yet.
       if (isOwn(secret) && !hasOwnCertificate(world)) return [];
       const { certificates = 'the spec' } = template.paths;
-      const given = `create it, as the page of the database says, or correct ${certificates}`;
+      const given = `create it as the engine's docs describe, or correct ${certificates}`;
       const action = isOwn(secret) ? renewal(false) : given;
-      return [{ ...missing, problem: 'there is no such Secret with a certificate', action }];
+      return [{ ...missing, problem: 'the Secret is missing, or has no certificate', action }];
     }
     const untilMs = Math.min(certificate.own.untilMs, certificate.authority.untilMs);
     const noticeMs = noticeMsOf(certificate.own);
     if (untilMs - nowMs >= noticeMs) return [];
-    const problem = `its certificate ${untilMs > nowMs ? 'ends' : 'has ended'} on ${dateOf(untilMs)}, and was not renewed`;
-    const action = isOwn(secret) ? renewal(untilMs > nowMs) : 'put a newer one into the Secret';
+    const problem = `its certificate ${untilMs > nowMs ? 'expires' : 'expired'} on ${dateOf(untilMs)}, and was not renewed`;
+    const action = isOwn(secret) ? renewal(untilMs > nowMs) : 'put a new certificate into the Secret';
     return [{ reason: 'CertificateExpiring', object: secret, problem, action, sinceMs: untilMs - noticeMs }];
   });
   const { secret: object } = ownCertificate(cluster.name);

@@ -89,15 +89,15 @@ export function issuerSteps(
       before: own ? { name, uid: own.uid } : null,
       issuer: issuer ?? null,
     };
-    const now = issuer ? `${titleOf(issuer)} is to issue it` : 'cert-manager is not to issue it any more';
-    const why = `certificate ${name}: ${now}`;
+    const now = issuer ? `its issuer is now ${titleOf(issuer)}` : 'cert-manager no longer issues it';
+    const why = `Certificate ${name}: ${now}`;
     return [{ step: 'changeIssuer', subject: name, why, args, independent: true }];
   }
   if (!issuer) return undefined;
   const object = certificateBy(issuer, world, name, names);
   if (own && (own.deleting || asksFor(own, object))) return [];
   const args: ApplyObject = { type: 'certificate', object };
-  const why = `certificate ${name}: cert-manager is asked for it, from ${titleOf(issuer)}`;
+  const why = `Certificate ${name}: requested from ${titleOf(issuer)}`;
   return [{ step: 'applyCertificate', subject: name, why, args, independent: true }];
 }
 
@@ -111,22 +111,22 @@ export function whyUnissued(
   if (!issuer) return undefined;
   const title = titleOf(issuer);
   if (issuance === 'unserved') {
-    const problem = `${title} is to issue it, and this Kubernetes has no cert-manager`;
-    return { problem, action: 'install cert-manager, or take spec.tls.issuerRef away', sinceMs: 0 };
+    const problem = `its issuer is ${title}, but cert-manager is not installed`;
+    return { problem, action: 'install cert-manager, or remove spec.tls.issuerRef', sinceMs: 0 };
   }
   if (issuance === 'unread') {
-    const problem = `${title} is to issue it, and the API server does not say whether it has`;
+    const problem = `its issuer is ${title}, but the Certificate cannot be read`;
     const action =
       'let Quorate read certificates and certificaterequests of cert-manager.io, as its chart does';
     return { problem, action, sinceMs: 0 };
   }
   if (lacksAuthority) {
-    const problem = `${title} has issued it without ca.crt, so members would not know whom to trust`;
+    const problem = `${title} issued it without ca.crt, so members cannot verify each other`;
     const action =
-      'name an issuer with an authority of your own in spec.tls.issuerRef, e.g. one of the type CA; public ones do not know names inside a cluster';
+      'name an issuer with a private CA in spec.tls.issuerRef, e.g. of type CA; a public CA does not sign cluster-internal names';
     return { problem, action, sinceMs: 0 };
   }
-  const { words = 'it was only just asked', sinceMs = world.nowMs } = issuance === 'absent' ? {} : issuance;
+  const { words = 'it was just requested', sinceMs = world.nowMs } = issuance === 'absent' ? {} : issuance;
   return {
     problem: `${title} has not issued it; cert-manager says: ${words}`,
     action: `make that issuer ready, or correct spec.tls.issuerRef; kubectl describe ${issuer.kind.toLowerCase()} ${issuer.name} says more`,
@@ -138,13 +138,12 @@ export function whyUnissued(
 export function refusedIssuer(world: World, isUsed: boolean): Omit<Cause, 'object'> | undefined {
   if (!isUsed || !world.spec.tls || !isIssuerChanged(world)) return undefined;
   const [asked, present] = [askedOf(world), world.resource.issuer].map((issuer) =>
-    issuer ? titleOf(issuer) : "Quorate's own authority",
+    issuer ? titleOf(issuer) : "Quorate's own CA",
   );
   return {
     reason: 'IssuerKept',
-    problem: `it stays with ${present}, because members that trust that one would not speak with those that trust ${asked}`,
-    action:
-      'take spec.tls away, wait until no member speaks TLS, and set it again: clients are served all the time',
+    problem: `it stays with ${present}, because members that trust it would reject certificates from ${asked}`,
+    action: 'remove spec.tls, wait until no member uses TLS, and set it again; the cluster stays available',
     sinceMs: 0,
   };
 }
