@@ -52,7 +52,7 @@ export function createProgram(isPlugin = false): Command {
   return program;
 }
 
-/** Runs one command line. Returns the exit code: 0 done, 1 an error, said in a line with what to do, 2 wrong usage; a command may set another. */
+/** Returns the exit code: 0 for success, 1 for an error, 2 for wrong usage. A command may set another. */
 export async function runProgram([, path = '', ...given]: string[]): Promise<number> {
   const name = basename(path);
   const program = createProgram(name.startsWith('kubectl'));
@@ -62,11 +62,11 @@ export async function runProgram([, path = '', ...given]: string[]): Promise<num
     else await program.parseAsync(commandFirst(args), { from: 'user' });
     return Number(process.exitCode ?? 0);
   } catch (error) {
-    // Commander has said it already, help included.
+    // Commander has already printed the message.
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
     console.error(`quorate: ${printable(messageOf(error))}`);
     if (error instanceof QuorateError) console.error(error.help);
-    // An error without a name is a fault of ours, and its place is what we need to mend it.
+    // An error without a code is a bug, and a report needs its stack.
     else if (error instanceof Error) console.error(error.stack);
     return Number(process.exitCode ?? 1);
   }

@@ -24,10 +24,10 @@ export function runFolder(dir: string): RunFolder {
   };
 }
 
-/** The file that says how to reach what runs in a folder, and which process holds it. */
+/** The lock file of a run: its endpoints and its process. */
 export interface RunRecord {
   pid: number;
-  /** The kernel's start time of that process, so that a later one of the same number is not taken for it. */
+  /** The process's start time, which guards against PID reuse. */
   startTime: string;
   kubeconfigPath?: string;
   natsUrl?: string;
@@ -36,8 +36,8 @@ export interface RunRecord {
 const recordPath = (dir: string) => join(dir, 'up.json');
 
 /**
- * Takes the folder for this process and clears it of the last run. Throws ALREADY_RUNNING while another process that
- * lives has it. Returns the release.
+ * Locks the folder and clears the previous run. Throws ALREADY_RUNNING if a live process holds it. Returns the unlock
+ * function.
  */
 export async function takeFolder(folder: RunFolder): Promise<() => Promise<void>> {
   await mkdir(folder.dir, { recursive: true });
@@ -48,7 +48,7 @@ export async function takeFolder(folder: RunFolder): Promise<() => Promise<void>
       pid: holder.pid,
     });
   }
-  // Nobody lives who wrote it. Where two processes come this far at once, `wx` lets one through.
+  // The holder is dead. If two processes get here at once, `wx` admits one.
   await rm(path, { force: true });
   try {
     await writeFile(path, record({ pid: process.pid, startTime: startTimeOf(process.pid) ?? '' }), {
@@ -65,7 +65,7 @@ export async function takeFolder(folder: RunFolder): Promise<() => Promise<void>
   return () => rm(path, { force: true });
 }
 
-/** Notes in a folder that is taken how to reach what runs there. */
+/** Records the run's endpoints in its locked folder. */
 export async function describeRun(
   dir: string,
   reach: Pick<RunRecord, 'kubeconfigPath' | 'natsUrl'>,
@@ -75,13 +75,13 @@ export async function describeRun(
   await rename(whole, recordPath(dir));
 }
 
-/** What runs in the folder, or `undefined` where nothing does. */
+/** `undefined` if nothing runs in the folder. */
 export async function readRun(dir: string): Promise<RunRecord | undefined> {
   let run: RunRecord;
   try {
     run = JSON.parse(await readFile(recordPath(dir), 'utf8')) as RunRecord;
   } catch {
-    // No record, or one that was cut short when its writer was killed: nobody can be using it.
+    // Missing, or truncated because its writer was killed.
     return undefined;
   }
   return startTimeOf(run.pid) === run.startTime ? run : undefined;

@@ -2,10 +2,10 @@ import { runService } from '../../libs/service/run.ts';
 import { runConsole } from './server/console.ts';
 import { consoleSettings } from './settings.ts';
 
-/** The console as a service, for everybody who has a token of Kubernetes. `quorate ui` runs the same for one person. */
+/** The console as a service, for users with a Kubernetes token. `quorate ui` runs it for one user. */
 await runService('console', consoleSettings, async ({ config, log, signal, health }) => {
   let isListening = false;
-  // It is of use while NATS or an API is away, and says so on the page.
+  // It stays ready while NATS or an API server is down, and reports that on the page.
   health.ready({ 'the page': () => isListening });
   const { QUORATE_KUBE: kube, QUORATE_NAMESPACES: namespaces, NATS_URL: natsUrl } = config;
   await runConsole({

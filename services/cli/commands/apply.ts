@@ -56,12 +56,12 @@ export function addApply(program: Command): void {
 
 async function apply(options: ApplyOptions, command: Command): Promise<void> {
   if (!options.yes && !process.stdin.isTTY) {
-    command.error('error: there is no terminal to ask at; with --yes it is applied without a question');
+    command.error('error: no terminal for the confirmation prompt; use --yes');
   }
   const { kube: id, kubeconfigPath, natsUrl } = await findPlace(options.dir, options.kube);
   const present = namespaceFrom(options.namespace);
   const { manifests, others } = await readManifests(options.file, present, engines);
-  // Whoever may edit a cluster need not have rights beyond its namespace.
+  // A user who may edit a cluster may have no permissions outside its namespace.
   const namespaces = [...new Set(manifests.map(({ key }) => key.namespace))];
   const kube = connectKube({ id, kubeconfigPath, namespaces, fieldManager, isStrict: true });
   const dryKube = connectKube({ id, kubeconfigPath, dryRun: true, isStrict: true });
@@ -74,7 +74,7 @@ async function apply(options: ApplyOptions, command: Command): Promise<void> {
       for (const line of [...forecastLines(shown, paintFor(process.stdout)), '']) screen.line(line);
       edits.push({ manifest, shown });
     }
-    if (others.length > 0) screen.line(`Left to kubectl apply, as no clusters: ${others.join(', ')}`);
+    if (others.length > 0) screen.line(`Skipped, not clusters (use kubectl apply): ${others.join(', ')}`);
     const blocked = edits.flatMap(({ shown }) => (shown.forecast.end === 'blocked' ? [shown.key] : []));
     if (blocked.length > 0 && !options.allowBlocked)
       throw new QuorateError('PLAN_BLOCKED', blocked.join(', '));
@@ -95,7 +95,7 @@ async function apply(options: ApplyOptions, command: Command): Promise<void> {
   }
 }
 
-/** Tells what is done until each of these clusters is as it was asked to be, or blocked. */
+/** Prints progress until each cluster matches its spec or is blocked. */
 async function follow(
   where: { kube: WatchableKube; natsUrl: string | undefined; since: Date; screen: Screen },
   manifests: readonly Manifest[],
@@ -121,7 +121,7 @@ async function follow(
     const [end] = await Promise.all([untilEnded(), progress.ended]);
     return end;
   } finally {
-    // Where the following has failed, too.
+    // Also after a failure.
     stop.abort();
   }
 }

@@ -37,7 +37,7 @@ export function addCompletion(program: Command): void {
 /** The answer to `__complete`. The last word is the one being typed. */
 export async function completionLines(program: Command, words: string[]): Promise<string[]> {
   const typed = words.at(-1) ?? '';
-  // A shell must get its answer also while the API server is away.
+  // Completion must also work while the API server is unreachable.
   const all = await candidates(program, commandFirst(words.slice(0, -1)), typed).catch(() => []);
   const found = all.filter((each) => each.startsWith(typed));
   const [withFiles, withoutFiles] = [':0', ':4'];

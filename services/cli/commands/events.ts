@@ -40,10 +40,10 @@ Examples:
   quorate events ${exampleCluster.name} --since 2h --export incident.quorate
   quorate events --from incident.quorate`;
 
-/** The pass before the first that is told is wanted too: what the first saw is told as what differs from it. */
+/** The first reconcile is shown as a diff, so the one before it is read too. */
 const before = (since: Date) => new Date(since.getTime() - 60_000);
 
-/** How long an entry is waited for that belongs before one that is here: a pass is told when it ends. */
+/** How long entries are buffered for reordering. A reconcile is recorded only when it ends. */
 const settleMs = 1_000;
 const tickMs = 200;
 
@@ -75,7 +75,7 @@ export function addEvents(program: Command): void {
 async function events(text: string | undefined, options: EventsOptions, command: Command): Promise<void> {
   const key = text === undefined ? undefined : await recordedKey(text, options);
   if (text !== undefined && key === undefined)
-    command.error(`error: "${text}" is no key; use <engine>/<namespace>/<name>`);
+    command.error(`error: "${text}" is not a cluster key; use <engine>/<namespace>/<name>`);
   if (options.from !== undefined) return fromFile(options.from, key, options, command);
   if (key === undefined) return command.error(`error: name a cluster, e.g. ${exampleCluster.key}`);
   await fromBus(key, options);
@@ -107,7 +107,7 @@ async function fromBus(key: ClusterKey, options: EventsOptions): Promise<void> {
   const stop = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, () => stop.abort());
   const { signal } = stop;
-  // Of events the older ones too: they say what the first change of each object changed.
+  // Older events are the baseline for each object's first change.
   const wanted = { kube, key, since: since === undefined ? {} : { decisions: before(since) }, signal };
   await withBus(options.dir, signal, async (bus) => {
     const begunAt = new Date();
@@ -117,7 +117,7 @@ async function fromBus(key: ClusterKey, options: EventsOptions): Promise<void> {
       return exportRecords(options.export, { kube, key, since, kept, until: begunAt }, records);
     const story = storyTo(process.stdout, { key: formatKey(key), form: formOf(options), since, kept });
     story.tell(records);
-    // What was stored while the others were read comes a second time.
+    // Entries that were stored during the initial read arrive twice.
     const known = new Set(records.map(idOf));
     const tellNew = (entries: RecordingEntry[]) =>
       story.tell(entries.filter((entry) => !known.has(idOf(entry))));
@@ -126,7 +126,7 @@ async function fromBus(key: ClusterKey, options: EventsOptions): Promise<void> {
   });
 }
 
-/** Tells what comes, a second late, so that what belongs together can be told in order. */
+/** Prints new entries a second late, so that they can be ordered. */
 async function follow(
   bus: Bus,
   wanted: Parameters<typeof followRecords>[1] & { from: Date },
@@ -136,7 +136,7 @@ async function follow(
   const tellSettled = (untilMs: number) => {
     const ordered = inOrder(waiting.map(({ entry }) => entry));
     const settled = new Set(waiting.filter(({ atMs }) => atMs < untilMs).map(({ entry }) => entry));
-    // With whatever came since and belongs before one of them.
+    // Includes newer arrivals that sort before a settled entry.
     const told = ordered.slice(0, ordered.findLastIndex((entry) => settled.has(entry)) + 1);
     waiting = waiting.filter(({ entry }) => !told.includes(entry));
     if (told.length > 0) tell(told);

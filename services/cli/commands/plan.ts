@@ -70,7 +70,7 @@ export function addPlan(program: Command): void {
 async function plan(options: PlanOptions, command: Command): Promise<void> {
   const keys = options.delete === undefined ? [] : keysFrom(options.delete, options.namespace);
   if (options.delete !== undefined && !keys.some(({ engine }) => engineOf(engine))) {
-    command.error(`error: "${options.delete}" is no key; use <engine>/<namespace>/<name>`);
+    command.error(`error: "${options.delete}" is not a cluster key; use <engine>/<namespace>/<name>`);
   }
   const { lose, drain } = options;
   if ([options.file, options.delete, lose, drain].filter((each) => each !== undefined).length !== 1) {
@@ -93,8 +93,7 @@ async function plan(options: PlanOptions, command: Command): Promise<void> {
     if (options.file !== undefined) {
       const namespace = namespaceFrom(options.namespace);
       const { manifests, others } = await readManifests(options.file, namespace, engines);
-      if (others.length > 0)
-        openScreen(process.stderr).line(`Not planned, as no clusters: ${others.join(', ')}`);
+      if (others.length > 0) openScreen(process.stderr).line(`Skipped, not clusters: ${others.join(', ')}`);
       for (const manifest of manifests) foreseen.push(await planEdit(looking, manifest));
     }
     show(foreseen, options);

@@ -53,7 +53,7 @@ export function addRecover(program: Command): void {
 
 async function recover(text: string, options: RecoverOptions, command: Command): Promise<void> {
   const keys = keysFrom(text, options.namespace).filter(({ engine }) => engineOf(engine)?.copying);
-  if (keys.length === 0) command.error(`error: "${text}" is no cluster that can be recovered`);
+  if (keys.length === 0) command.error(`error: "${text}" is not a cluster that can be recovered`);
   const { kube: id, kubeconfigPath } = await findPlace(options.dir, options.kube);
   const kube = connectKube({ id, kubeconfigPath });
   const screen = openScreen(process.stdout);
@@ -62,19 +62,18 @@ async function recover(text: string, options: RecoverOptions, command: Command):
     const resource = key && (await resourceOf(kube, key));
     if (!resource) throw new QuorateError('KUBE_REFUSED', `there is no ${text}`);
     const loss = lossOf({ resource });
-    if (loss === undefined) return screen.line(`${formatKey(key)} serves: there is nothing to recover from.`);
+    if (loss === undefined)
+      return screen.line(`${formatKey(key)} is available: there is nothing to recover from.`);
     const ways = await waysFor(kube, key, resource);
     const way = ways.find((each) => each.with === options.with);
-    screen.line(`${paintFor(process.stdout)('bold', formatKey(key))} does not serve: ${loss}`);
+    screen.line(`${paintFor(process.stdout)('bold', formatKey(key))} is unavailable: ${loss}`);
     if (options.with === undefined) return showWays(screen, paintFor(process.stdout), key, ways);
-    if (!way) command.error(`error: there is no way with "${options.with}"; without --with all are shown`);
+    if (!way) command.error(`error: "${options.with}" is not a recovery option; omit --with to list them`);
     const { backup } = (resource['spec'] ?? {}) as { backup?: object };
     if (way.requests.length > 1 && !backup && options.claim === undefined)
-      command.error(
-        'error: name a PersistentVolumeClaim with --claim, where what the member has is kept first',
-      );
+      command.error('error: name a PVC with --claim, to hold a backup of the member');
     screen.line(`${formatKey(key)}: ${way.says}. This loses ${way.loses}.`);
-    const question = 'Type the name of the cluster to go on:';
+    const question = 'Type the name of the cluster to continue:';
     const confirmed = options.confirm ?? (await ask(question, process.stdin, process.stderr));
     if (confirmed !== key.name) {
       screen.line('Nothing was changed.');
@@ -84,7 +83,7 @@ async function recover(text: string, options: RecoverOptions, command: Command):
     if (way.annotations) {
       const { annotations } = way;
       await kube.patch(typeOf(key), key.namespace, key.name, { metadata: { annotations } });
-      return screen.line(`Quorate goes on. How far it is: quorate status ${formatKey(key)}`);
+      return screen.line(`Recovery has started. To follow it: quorate status ${formatKey(key)}`);
     }
     await follow(kube, await begin(kube, way, options.claim), screen);
   } finally {
@@ -115,17 +114,17 @@ async function waysFor(kube: Kube, key: ClusterKey, resource: KubeObject): Promi
 
 function showWays(screen: Screen, paint: Paint, key: ClusterKey, ways: WayOut[]): void {
   screen.line('');
-  screen.line('If what is missing can come back, wait for it: then nothing is lost. Else you can');
+  screen.line('If the missing members can return, wait for them, and nothing is lost. Otherwise you can');
   for (const way of ways) {
     screen.line('');
     screen.line(`  ${paint('bold', way.says)}`);
     screen.line(`    It loses ${way.loses}.`);
     screen.line(`    quorate recover ${formatKey(key)} --with ${way.with}`);
   }
-  if (ways.length === 0) screen.line('  do nothing more: no member runs, and there is no backup.');
+  if (ways.length === 0) screen.line('  do nothing more: no member is running, and there is no backup.');
 }
 
-/** Asks Quorate for it. Answers the name of the Restore. */
+/** Creates the option's resources, and returns the name of the Restore. */
 async function begin(kube: Kube, { requests }: WayOut, claim: string | undefined): Promise<KubeObject> {
   const made: KubeObject[] = [];
   for (const request of requests) {
@@ -141,7 +140,7 @@ interface Told {
   conditions?: { type: string; status: string; message: string }[];
 }
 
-/** Tells how far it is until the cluster serves. Whoever ends this command ends only the telling. */
+/** Prints progress until the cluster is available. Ctrl-C does not stop the recovery. */
 async function follow(kube: Kube, { metadata }: KubeObject, screen: Screen): Promise<void> {
   const { namespace, name } = metadata;
   const { signal } = new AbortController();

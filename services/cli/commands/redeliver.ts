@@ -9,7 +9,7 @@ import { kubeFrom } from '../records/arguments.ts';
 import { withBus } from '../records/connection.ts';
 import { redeliver } from '../replay/redeliver.ts';
 
-/** The options of `quorate replay` that are about delivering events again. */
+/** The options of `quorate replay --redeliver`. */
 export interface RedeliverOptions {
   redeliver?: true;
   all?: true;
@@ -21,7 +21,6 @@ export interface RedeliverOptions {
   dir: string;
 }
 
-/** Adds them to the command. */
 export function addRedelivery(command: Command): Command {
   return command
     .addOption(
@@ -45,7 +44,7 @@ function parseSpeed(text: string): number {
   return speed;
 }
 
-/** Delivers the events of a cluster, or of all where there is no key, to the workers of the bus at hand. */
+/** Redelivers the events of one cluster, or of all without a key, to the running workers. */
 export async function redeliverRecords(
   key: ClusterKey | undefined,
   options: RedeliverOptions,

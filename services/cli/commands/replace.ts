@@ -50,7 +50,7 @@ async function replace(member: string, options: ReplaceOptions): Promise<void> {
     if (!canReplace(engine))
       throw new QuorateError(
         'KUBE_REFUSED',
-        `no other member is known to have the data of ${member}. To give it up: kubectl delete pvc,pod ${member} -n ${namespace}`,
+        `no other member is known to have the data of ${member}. To discard it: kubectl delete pvc,pod ${member} -n ${namespace}`,
       );
     const question = `Replace ${member} of ${engine.resource.kind} ${namespace}/${owner.name}?`;
     if (!options.yes && !(await confirm(question, process.stdin, process.stdout))) {

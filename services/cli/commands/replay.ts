@@ -51,7 +51,7 @@ Examples:
 
 const exitCodes = { equal: 0, different: 1, refused: 2 };
 
-/** An engine from outside has no part that only thinks; only its plan is called. */
+/** An outside engine has no separate planner. Only its `plan` is called. */
 const planners = (name: string) => plannerOf(name) ?? engineOf(name);
 
 export function addReplay(program: Command): Command {
@@ -88,17 +88,19 @@ async function replay(text: string | undefined, options: ReplayOptions, command:
   process.exitCode = exitCodes.refused;
   const key = text === undefined ? undefined : await recordedKey(text, options);
   if (text !== undefined && key === undefined)
-    command.error(`error: "${text}" is no key; use <engine>/<namespace>/<name>`);
+    command.error(`error: "${text}" is not a cluster key; use <engine>/<namespace>/<name>`);
   if (options.redeliver) {
     if ((key === undefined) !== (options.all === true))
-      return command.error('error: with --redeliver, name a cluster or say --all');
+      return command.error('error: --redeliver needs a cluster or --all');
     await redeliverRecords(key, options);
     process.exitCode = exitCodes.equal;
     return;
   }
   if (options.all) {
     if (key !== undefined || options.at || options.step || options.export || options.from)
-      return command.error('error: --all goes without a cluster, --at, --step, --export and --from');
+      return command.error(
+        'error: --all cannot be combined with a cluster, --at, --step, --export or --from',
+      );
     return replayEvery(options);
   }
   if (key === undefined && options.from === undefined)
@@ -115,7 +117,7 @@ async function replay(text: string | undefined, options: ReplayOptions, command:
   let seen = results;
   if (options.at !== undefined) {
     const found = findAt(results, options.at);
-    if (found === undefined) return command.error(`error: there is no one pass at "${options.at}"`);
+    if (found === undefined) return command.error(`error: "${options.at}" does not identify one reconcile`);
     print(options.json ? [resultsJson([found])] : detailLines(found, paint, true));
     seen = [found];
   } else if (options.step) seen = await walk(results);
@@ -124,7 +126,6 @@ async function replay(text: string | undefined, options: ReplayOptions, command:
   process.exitCode = isDifferent ? exitCodes.different : exitCodes.equal;
 }
 
-/** Replays what the bus keeps of all clusters. */
 async function replayEvery({ since, json, kube, dir }: ReplayOptions): Promise<void> {
   const { signal } = new AbortController();
   await withBus(dir, signal, async (bus) => {
@@ -133,14 +134,14 @@ async function replayEvery({ since, json, kube, dir }: ReplayOptions): Promise<v
     const found = await survey(eachDecision(bus, wanted), planners);
     printLines(json ? surveyJson(found) : surveyLines(found, paintFor(process.stdout)).join('\n'));
     if (!json && kept && (!since || kept > since))
-      printLines(`What is kept begins at ${kept.toISOString()}.`);
+      printLines(`The retained history starts at ${kept.toISOString()}.`);
     const { equal, different, unreadable } = found.counts;
     if (different > 0) process.exitCode = exitCodes.different;
     else if (equal > 0 && unreadable === 0) process.exitCode = exitCodes.equal;
   });
 }
 
-/** Shows one pass after the other; returns those that were shown. */
+/** Steps through the reconciles, and returns those that were shown. */
 async function walk(results: Result[]): Promise<Result[]> {
   const paint = paintFor(process.stdout);
   const input = createInterface({ input: process.stdin, output: process.stdout });
@@ -152,7 +153,10 @@ async function walk(results: Result[]): Promise<Result[]> {
       printLines(detailLines(result, paint, false).join('\n'));
       for (let isNext = index === results.length - 1; !isNext; ) {
         input.setPrompt(
-          paint('dim', `${index + 1} of ${results.length}: Enter for the next, f for its facts, q to end > `),
+          paint(
+            'dim',
+            `${index + 1} of ${results.length}: Enter for the next, f for its facts, q to quit > `,
+          ),
         );
         input.prompt();
         const { value, done } = await answers.next();
@@ -167,7 +171,7 @@ async function walk(results: Result[]): Promise<Result[]> {
   }
 }
 
-/** The records in a file; `undefined`, with the reason told, where there are none to replay. */
+/** Prints the reason and returns `undefined` if the file has nothing to replay. */
 async function fromFile(path: string, key: ClusterKey | undefined, { since }: ReplayOptions) {
   const { header, entries } = await readRecording(path);
   const wanted = entries.filter((entry) => {
@@ -180,12 +184,12 @@ async function fromFile(path: string, key: ClusterKey | undefined, { since }: Re
   });
   if (wanted.some((entry) => 'decision' in entry)) return wanted;
   console.error(
-    `${path} holds no passes${key ? ` of ${formatKey(key)}` : ''}; it is about ${header.keys.join(', ')} from ${header.since ?? header.keptSince ?? 'the beginning'} until ${header.until}.`,
+    `${path} has no reconciles${key ? ` of ${formatKey(key)}` : ''}; it covers ${header.keys.join(', ')} from ${header.since ?? header.keptSince ?? 'the beginning'} until ${header.until}.`,
   );
   return undefined;
 }
 
-/** As `fromFile`; also `undefined` where they were written to a file. */
+/** As `fromFile`. Also `undefined` after an export. */
 async function fromBus(
   key: ClusterKey | undefined,
   options: ReplayOptions,
@@ -208,9 +212,9 @@ async function fromBus(
       const asked = since === undefined ? '' : ` since ${since.toISOString()}`;
       const begin =
         kept === undefined
-          ? 'No decision record at all is kept.'
-          : `What is kept begins at ${kept.toISOString()}.`;
-      console.error(`No pass of ${formatKey(key)} is recorded${asked}. ${begin}`);
+          ? 'No decision records are retained.'
+          : `The retained history starts at ${kept.toISOString()}.`;
+      console.error(`No reconcile of ${formatKey(key)} is recorded${asked}. ${begin}`);
       return undefined;
     }
     if (options.export === undefined) return entries;

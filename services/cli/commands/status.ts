@@ -31,7 +31,7 @@ Examples:
   quorate status --watch
   quorate status ${exampleCluster.name} --json`;
 
-/** What NATS has not answered after this long is left out. */
+/** After this, the status is shown without decision records. */
 const busTimeoutMs = 2_000;
 
 export function addStatus(program: Command): void {
@@ -58,7 +58,8 @@ interface Sources {
 
 async function status(text: string | undefined, options: StatusOptions, command: Command): Promise<void> {
   const keys = text === undefined ? undefined : keysFrom(text, options.namespace);
-  if (keys?.length === 0) command.error(`error: "${text}" is no key; use <engine>/<namespace>/<name>`);
+  if (keys?.length === 0)
+    command.error(`error: "${text}" is not a cluster key; use <engine>/<namespace>/<name>`);
   const { kube: id, kubeconfigPath, namespaces, natsUrl } = await findPlace(options.dir, options.kube);
   // A tenant may not list more than that.
   const only = keys?.[0]?.namespace ?? options.namespace;
@@ -102,7 +103,7 @@ async function once({ kube, natsUrl }: Sources, show: Show): Promise<void> {
       const records = await readDecisions({ natsUrl, kube: kube.id, log: silent, since: 'last', signal });
       for (const decision of records) state.decision(decision);
     } catch (error) {
-      console.error(`Without what the last passes decided: ${messageOf(error)}`);
+      console.error(`Decision records are unavailable: ${messageOf(error)}`);
     }
   };
   await Promise.all([readClusters(kube, engines, state), decisions()]);
@@ -115,7 +116,7 @@ async function watch({ kube, natsUrl }: Sources, show: Show): Promise<void> {
   const { signal } = stop;
   const state = createClusterState(engines);
   const log = logTo((line) => console.error(line));
-  // The first view is a whole one, and an API that cannot be used is an error before anything is followed.
+  // List first, so that the first view is complete and an unusable API fails before the watch starts.
   await readClusters(kube, engines, state);
   let burst: NodeJS.Timeout | undefined;
   const changed = () => {

@@ -83,7 +83,7 @@ async function placeOf({ dir, kube }: UiOptions): Promise<Place | undefined> {
 }
 
 async function showLive(place: Place, options: UiOptions, signal: AbortSignal): Promise<void> {
-  // Other commands start without all that.
+  // Imported lazily, so that other commands start faster.
   const { runConsole } = await import('../../console/server/console.ts');
   const release = installed();
   if (release) console.error(`It uses the Quorate in the namespace ${release.namespace}.`);
@@ -109,7 +109,7 @@ async function showLive(place: Place, options: UiOptions, signal: AbortSignal): 
 async function showRecordings(options: UiOptions, signal: AbortSignal): Promise<void> {
   const { readPage, withRecording } = await import('../../console/server/page.ts');
   const recording = options.from === undefined ? undefined : await readFile(options.from);
-  // A file that the page would refuse is refused here, where its author still has the means to make another.
+  // Reject a bad recording now, while the user can still export another.
   if (recording) decodeRecording(recording);
   const page = recording ? withRecording(await readPage(), recording) : await readPage();
   if (options.export !== undefined) {
@@ -131,7 +131,7 @@ function announce(address: string, { open }: UiOptions): void {
     .unref();
 }
 
-/** A file of HTML that is this user's alone, and goes with the process. */
+/** An HTML file that only this user can read. It is deleted on exit. */
 function privateFile(html: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-ui-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));

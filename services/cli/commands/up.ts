@@ -42,7 +42,7 @@ export function addUp(program: Command): void {
     .option('--no-install', 'install nothing, only list what is missing')
     .addHelpText('after', help)
     .action(async (options: UpOptions, command: Command) => {
-      // What starts processes is read for this command alone, and is not in the image.
+      // The image omits the code that starts processes.
       if (!existsSync(new URL('../processes', import.meta.url)))
         command.error(
           'error: "up" starts everything on a machine; run it in a checkout of Quorate, or from its npm package',

@@ -82,7 +82,7 @@ async function upgrade(engine: string, options: UpgradeOptions, command: Command
   if (!asked)
     return command.error(`error: ${error.issues.map((each) => `${each.path.join('.')}: ${each.message}`)}`);
   if (!options.yes && !options.dryRun && !process.stdin.isTTY)
-    command.error('error: there is no terminal to ask at; with --yes it begins without a question');
+    command.error('error: no terminal for the confirmation prompt; use --yes');
 
   const { kube: id, kubeconfigPath, namespaces } = await findPlace(options.dir);
   const kube = connectKube({ id, kubeconfigPath, namespaces });
@@ -93,16 +93,17 @@ async function upgrade(engine: string, options: UpgradeOptions, command: Command
     const chosen = await chosenClusters(database, asked, { ...looking, namespace });
     const spec = { ...asked, to: wholeVersion(database, chosen, asked.to) };
     const behind = chosen.filter((cluster) => isBehind(clusterFact(cluster, spec.to), spec.to));
-    if (behind.length === 0) return printLines(`None of ${chosen.length} clusters is behind ${spec.to}.`);
+    if (behind.length === 0) return printLines(`None of ${chosen.length} clusters is older than ${spec.to}.`);
     const unmeant = overreach(
       chosen.map((cluster) => clusterFact(cluster, spec.to)),
       spec,
     );
-    if (unmeant) printLines(`Blocked: ${unmeant.rule}: ${unmeant.evidence}.\nTo go on, ${unmeant.action}.`);
+    if (unmeant)
+      printLines(`Blocked: ${unmeant.rule}: ${unmeant.evidence}.\nTo continue, ${unmeant.action}.`);
     const isClear = !unmeant && (await foreseeAll(looking, database, spec, behind));
     if (isClear && options.dryRun) return;
     if (!isClear || !(options.yes || (await confirm('Begin?', process.stdin, process.stderr)))) {
-      printLines('Nothing was begun.');
+      printLines('No upgrade was started.');
       process.exitCode = 1;
       return;
     }
@@ -110,7 +111,7 @@ async function upgrade(engine: string, options: UpgradeOptions, command: Command
     const typed = { apiVersion: apiVersionOf(upgradeType), kind: upgradeType.kind };
     await kube.create(upgradeType, { ...typed, metadata: { namespace, name }, spec });
     const it = `upgrades.quorate.io ${name} --namespace ${namespace}`;
-    printLines(`Begun. Watch it, or pause it:\n  kubectl get ${it} --watch`);
+    printLines(`Started. To watch or pause it:\n  kubectl get ${it} --watch`);
     printLines(`  kubectl patch ${it} --type merge -p '{"spec":{"paused":true}}'`);
   } finally {
     await Promise.all([kube.close(), dryKube.close()]);
@@ -130,7 +131,7 @@ function specOf({ resource }: Engine, { to, allowMajor, wave, wellFor, selector 
   });
 }
 
-/** Where the kind wants more than `3.5`, the newest such version that Quorate is tested with. */
+/** Completes a version such as `3.5` to the newest tested one, if the kind needs a full version. */
 function wholeVersion({ resource, example }: Engine, [first]: KubeObject[], to: string): string {
   if (!first || resource.spec.safeParse(editedTo(first, to)['spec']).success) return to;
   const known = Object.keys({ ...example?.servers.releases, ...example?.servers.downloads?.lists });
@@ -138,7 +139,7 @@ function wholeVersion({ resource, example }: Engine, [first]: KubeObject[], to: 
   return fitting.sort(compareVersions).at(-1) ?? to;
 }
 
-/** Prints a line for each cluster, and the whole forecast of one that would not come to rest. Returns whether all would. */
+/** Prints a line per cluster, and the full forecast of any that would not become healthy. Returns whether all would. */
 async function foreseeAll(
   looking: Looking,
   engine: Engine,

@@ -73,7 +73,7 @@ async function usage(options: UsageOptions): Promise<void> {
       return by === 'namespace' ? its : key;
     },
   });
-  // Names in Kubernetes have nothing that CSV would have to quote.
+  // Kubernetes names need no CSV quoting.
   const rows = csv || json ? cellsOf(found, by, 9) : align(cellsOf(found, by, 2));
   if (json) console.log(JSON.stringify(objectsOf(rows), undefined, 2));
   else for (const cells of rows) console.log(cells.join(csv ? ',' : '  ').trimEnd());
@@ -89,11 +89,11 @@ function objectsOf([names = [], ...rows]: string[][]): object[] {
   );
 }
 
-/** With the samples on the bus; without any where that cannot be asked. */
+/** Uses no samples if NATS is unreachable. */
 async function accountAt(place: Place, dir: string, holdings: Holding[], wanted: Wanted): Promise<Account> {
   if (place.natsUrl === undefined) return account([], holdings, wanted);
   const { signal } = new AbortController();
-  // The sample that counts at the beginning was taken before it.
+  // The sample that covers the start of the period was taken before it.
   const since = new Date(Math.max(0, wanted.fromMs - 3 * hourMs));
   try {
     return await withBus(dir, signal, (bus) => {
@@ -113,7 +113,7 @@ async function accountAt(place: Place, dir: string, holdings: Holding[], wanted:
     });
   } catch (error) {
     if (!isError(error, 'BUS_UNREACHABLE')) throw error;
-    console.error(`Without samples: ${messageOf(error)}`);
+    console.error(`Usage samples are unavailable: ${messageOf(error)}`);
     return account([], holdings, wanted);
   }
 }

@@ -66,7 +66,7 @@ async function why(
   const resource = pluralOf(kind.toLowerCase());
   const isCondition = kind === 'condition';
   if (name === '' || rest.length > 0 || (resource === undefined && !isCondition))
-    return command.error(`error: "${thing}" is no pod/…, pvc/…, service/…, pdb/… or condition/…`);
+    return command.error(`error: "${thing}" must be pod/…, pvc/…, service/…, pdb/… or condition/…`);
   const key = cluster === undefined ? undefined : await recordedKey(cluster, options);
   if ((cluster !== undefined || isCondition) && key === undefined)
     return command.error(`error: name the cluster of the condition, e.g. ${exampleCluster.key}`);
@@ -81,11 +81,11 @@ async function why(
   if (options.json) return printLines(JSON.stringify({ cluster: formatKey(of), ...answer }, undefined, 2));
   const lines = answerLines(answer, paintFor(process.stdout));
   printLines(
-    lines.length > 0 ? lines.join('\n') : `Nothing that is kept tells of ${thing} of ${formatKey(of)}.`,
+    lines.length > 0 ? lines.join('\n') : `No retained record mentions ${thing} of ${formatKey(of)}.`,
   );
 }
 
-/** What is asked about: a thing of that kind and name, of the cluster where one is named. */
+/** The object or condition to explain. */
 interface Wanted {
   key: ClusterKey | undefined;
   namespace: string | undefined;
@@ -135,6 +135,6 @@ function keyOfThing(found: string[], { namespace, resource, name }: Wanted): Clu
   const key = parseKey(keys[0] ?? '');
   const thing = shownName(resource, name) + (namespace === undefined ? '' : ` in ${namespace}`);
   if (key === undefined) throw new QuorateError('NOT_RECORDED', thing);
-  if (keys.length > 1) throw new QuorateError('KEY_UNCLEAR', `${thing} is of ${keys.join(', ')}`);
+  if (keys.length > 1) throw new QuorateError('KEY_UNCLEAR', `${thing} belongs to ${keys.join(', ')}`);
   return key;
 }

@@ -8,7 +8,7 @@ import type { Engine } from '../../../libs/reconciler/contract.ts';
 export interface Kubectl {
   path: string;
   kubeconfigPath: string;
-  /** Where it keeps what it learnt of the API, instead of in the user's home. */
+  /** kubectl's discovery cache, kept out of the user's home. */
   cacheDir: string;
 }
 

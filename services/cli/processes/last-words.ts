@@ -2,13 +2,13 @@ import { open } from 'node:fs/promises';
 
 const tailBytes = 8_192;
 
-/** The last thing that a process wrote to its log, in one line: the reason of a JSON log, else the text itself. */
+/** The last line of a process's log. For a JSON log, only its message. */
 export async function lastWords(logPath: string): Promise<string | undefined> {
   let tail: string;
   try {
     tail = await readTail(logPath);
   } catch {
-    // No log, no words: the caller has the exit code to tell.
+    // Without a log, the caller reports the exit code.
     return undefined;
   }
   const lines = tail.split('\n').filter((line) => line.trim() !== '');
@@ -16,14 +16,14 @@ export async function lastWords(logPath: string): Promise<string | undefined> {
   return last === undefined ? undefined : saying(last);
 }
 
-/** What a line of a log says, without its time, level and other fields. */
+/** The message of a log line, without time, level and other fields. */
 export function saying(line: string): string {
   try {
     const fields = JSON.parse(line) as { msg?: unknown; reason?: unknown };
     const parts = [fields.msg, fields.reason].filter((part) => typeof part === 'string');
     if (parts.length > 0) return parts.join(': ');
   } catch {
-    // Not JSON: the line speaks for itself.
+    // Not JSON.
   }
   return line.trim().slice(0, 300);
 }

@@ -8,28 +8,27 @@ export interface ProcessDefinition {
   name: string;
   command: readonly [string, ...string[]];
   environment: Record<string, string | undefined>;
-  /** Where its stderr goes, and its stdout where `ready` does not read that. */
+  /** Receives stderr, and stdout unless `ready` reads it. */
   logPath: string;
-  /** Give it an IPC channel, whose end tells a Node process that we are gone. */
+  /** Opens an IPC channel, by which a Node child notices that its parent has exited. */
   ipc?: boolean;
-  /** Resolves once the process can be used; `ended` is aborted when there is no more hope. */
+  /** Resolves once the process is usable. `ended` is aborted if it no longer can be. */
   ready?: (child: ChildProcess, ended: AbortSignal) => Promise<void>;
   readsStdout?: boolean;
 }
 
-/** A process that is started again, with backoff, whenever it ends without having been asked to. */
+/** A process that is restarted with backoff whenever it exits unexpectedly. */
 export interface ManagedProcess {
   readonly name: string;
   readonly logPath: string;
-  /** `undefined` while it does not run; another one after every start. */
+  /** `undefined` while it is not running. */
   readonly pid: number | undefined;
-  /** Starts it and waits until it is ready; throws PROCESS_FAILED where it ends before. No-op where it runs. */
+  /** Starts it if needed, and waits until it is ready. Throws PROCESS_FAILED if it exits first. */
   start(): Promise<void>;
   /** SIGTERM, then SIGKILL to it and its children after `stopTimeoutMs`. It stays stopped. */
   stop(): Promise<void>;
-  /** Stops it in order and starts it again. */
   restart(): Promise<void>;
-  /** Sends a signal and no more: where that ends the process, it is started again like after any other end. */
+  /** Only sends the signal. If the process exits, it is restarted. */
   kill(signal: NodeJS.Signals): void;
 }
 
@@ -38,7 +37,7 @@ export type ProcessReport = (line: string) => void;
 const stopTimeoutMs = 8_000;
 const shortestBackoffMs = 250;
 const longestBackoffMs = 10_000;
-/** A process that lived this long is well: its next end is a new trouble, not the last one going on. */
+/** After this uptime, the restart backoff is reset. */
 const wellAfterMs = 20_000;
 
 export function manageProcess(definition: ProcessDefinition, report: ProcessReport): ManagedProcess {
@@ -85,10 +84,10 @@ export function manageProcess(definition: ProcessDefinition, report: ProcessRepo
   }
 
   async function tell(how: string, byItself: boolean, delayMs: number): Promise<void> {
-    // What ends by a signal has not said why.
+    // A killed process has not logged a reason.
     const words = byItself ? await lastWords(logPath) : undefined;
     report(
-      `${name} ended (${words === undefined ? how : `${how}: ${words}`}); starting it again in ${delayMs / 1000} s`,
+      `${name} exited (${words === undefined ? how : `${how}: ${words}`}); restarting it in ${delayMs / 1000} s`,
     );
   }
 
@@ -128,8 +127,8 @@ export function manageProcess(definition: ProcessDefinition, report: ProcessRepo
 }
 
 /**
- * In a process group of its own, so that Ctrl-C in the terminal reaches us alone and the order of the end stays ours.
- * Its life is still bound to ours: by the IPC channel, or by the parent-death signal that its command sets.
+ * Uses a new process group, so that Ctrl-C reaches only the parent, which controls the shutdown order. The child still
+ * exits with the parent, through the IPC channel or a parent-death signal.
  */
 function spawnDetached(definition: ProcessDefinition): ChildProcess {
   const [program, ...parameters] = definition.command;
@@ -151,19 +150,19 @@ function spawnDetached(definition: ProcessDefinition): ChildProcess {
   }
 }
 
-/** Ends the process in order, or by force with all of its group when it takes too long. */
+/** Stops the process gracefully, and kills its group after a timeout. */
 async function end(child: ChildProcess): Promise<void> {
   const { pid } = child;
   if (pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
   const exited = new Promise((resolve) => child.once('exit', resolve));
-  // A frozen process would hear nothing.
+  // A stopped process cannot handle SIGTERM.
   child.kill('SIGCONT');
   child.kill('SIGTERM');
   const force = setTimeout(() => {
     try {
       process.kill(-pid, 'SIGKILL');
     } catch {
-      // The group has ended in this moment.
+      // The group has just exited.
     }
   }, stopTimeoutMs);
   await exited;

@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline';
 import type { Images } from '../toolchain/images.ts';
 import type { ProcessDefinition } from './managed.ts';
 
-/** The embedded Kubernetes-compatible API and node, on a port of its own so that it comes back at the same address. */
+/** The embedded Kubernetes-compatible API and node. Its port is fixed, so that a restart keeps its address. */
 export function sandbox(place: {
   main: string;
   port: number;
@@ -42,7 +42,7 @@ export function sandbox(place: {
         place.onReady(kubeconfigPath);
         return;
       }
-      throw new Error('the sandbox ended before it was ready');
+      throw new Error('the sandbox exited before it was ready');
     },
   };
 }

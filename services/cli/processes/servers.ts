@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { machine } from '../toolchain/find.ts';
 import type { ProcessDefinition } from './managed.ts';
 
-/** What starting a server of ours needs to know. It listens on loopback alone. */
+/** The server listens only on loopback. */
 export interface ServerPlace {
   program: string;
   port: number;
@@ -33,7 +33,7 @@ export function natsServer({ program, port, dir, ...rest }: ServerPlace): Proces
   };
 }
 
-/** redis-server that stores nothing: what it holds can be built again from the Kubernetes API. */
+/** redis-server without persistence: its content can be rebuilt from the Kubernetes API. */
 export function redisServer({ program, port, dir, ...rest }: ServerPlace): ProcessDefinition {
   const storeNothing = ['--save', '', '--appendonly', 'no'];
   return {
@@ -48,7 +48,7 @@ export function redisServer({ program, port, dir, ...rest }: ServerPlace): Proce
   };
 }
 
-/** A command that the kernel ends when we end, however that happens (setpriv is part of util-linux). */
+/** The kernel terminates this command when its parent exits. setpriv is part of util-linux. */
 function boundToUs(command: [string, ...string[]]): [string, ...string[]] {
   const setpriv = '/usr/bin/setpriv';
   return machine.isProgram(setpriv) ? [setpriv, '--pdeathsig', 'TERM', '--', ...command] : command;
@@ -56,14 +56,14 @@ function boundToUs(command: [string, ...string[]]): [string, ...string[]] {
 
 const answerTimeoutMs = 15_000;
 
-/** Waits until what listens on the port answers `send` with something that begins with `expect`. */
+/** Waits until the port responds to `send` with a reply that starts with `expect`. */
 async function untilGreeted(port: number, send: string, expect: string, ended: AbortSignal): Promise<void> {
   const signal = AbortSignal.any([ended, AbortSignal.timeout(answerTimeoutMs)]);
   while (!(await greets(port, send, expect))) {
-    if (signal.aborted) throw new Error(`no answer on port ${port}`);
+    if (signal.aborted) throw new Error(`no response on port ${port}`);
     await sleep(10);
   }
-  // The answer may be another server's that took the port first, while ours found it taken and is ending.
+  // The reply may come from another server that took the port first.
   if (ended.aborted) throw new Error(`port ${port} is taken`);
 }
 
@@ -76,15 +76,15 @@ function greets(port: number, send: string, expect: string): Promise<boolean> {
     };
     socket.setTimeout(1_000, () => finish(false));
     socket.once('data', (data) => finish(data.toString().startsWith(expect)));
-    // Nothing listens yet: the caller asks again.
+    // Nothing listens yet. The caller retries.
     socket.once('error', () => finish(false));
     socket.once('close', () => finish(false));
   });
 }
 
 /**
- * A port of 127.0.0.1 on which nothing listens at this moment. It is below those that connections get which go out: one of these
- * could take it before the server has begun (Linux: `ip_local_port_range`, from 32768 on). Above 30000 are those of Kubernetes' nodes.
+ * A currently free port on 127.0.0.1. It is below the NodePort range (30000) and Linux's ephemeral range (32768), so no
+ * outgoing connection takes it before the server starts.
  */
 export async function freePort(): Promise<number> {
   const port = randomInt(10_000, 30_000);

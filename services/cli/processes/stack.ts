@@ -14,29 +14,28 @@ import { freePort, natsServer, redisServer } from './servers.ts';
 export type ServiceName = 'watcher' | 'worker' | 'observer' | 'operator';
 
 export interface StackOptions {
-  /** Taken for this run alone; what the last run left in it is removed. */
+  /** Locked for this run, and cleared of the previous one. */
   dir: string;
   programs: ProgramPaths;
   /** How many workers; 2 by default. */
   workers?: number;
-  /** Which services to start; by default watcher, worker and observer, each by itself. */
+  /** Defaults to watcher, worker and observer, as separate processes. */
   services?: readonly ServiceName[];
   /**
-   * What the processes get. KUBECONFIG, NATS_URL and REDIS_URL in it are used instead of starting our own.
-   * By default the environment of this process.
+   * Defaults to this process's environment. If it sets KUBECONFIG, NATS_URL or REDIS_URL, that server is not started.
    */
   environment?: Record<string, string | undefined>;
-  /** Ports to listen on, where they must be known; free ones by default. */
+  /** Defaults to free ports. */
   ports?: { nats?: number; redis?: number; kube?: number };
-  /** What the sandbox offers besides the machine's programs at large. */
+  /** The sandbox's images, in addition to the machine's programs. */
   images?: Images;
-  /** Told in one line of every process that ended by itself. */
+  /** Called for every unexpected exit. */
   report?: ProcessReport;
   /** When aborted during the start, everything is stopped and the start fails with the signal's reason. */
   signal?: AbortSignal;
 }
 
-/** Everything that makes a running Quorate on this machine. */
+/** A complete Quorate on this machine. */
 export interface Stack {
   kubeconfigPath: string;
   natsUrl: string;
@@ -44,19 +43,19 @@ export interface Stack {
   dir: string;
   /** In the order of their start: nats-server, redis-server, sandbox, then the services: watcher, worker-1, …, observer. */
   processes: readonly ManagedProcess[];
-  /** The process of that name; throws where this stack has none. */
+  /** Throws if there is no such process. */
   process(name: string): ManagedProcess;
-  /** Ends all of it: first the services, then what they use. */
+  /** Stops the services first, then their servers. */
   stop(): Promise<void>;
 }
 
 const repository = dirname(dirname(dirname(dirname(fileURLToPath(import.meta.url)))));
 const main = isPackage ? 'main.js' : 'main.ts';
 
-/** Which of the three that the services need are given from outside; a kubeconfig of the folder's own run is not. */
+/** Which of Kubernetes, NATS and Redis the environment provides. */
 export function givenFromOutside(environment: Record<string, string | undefined>, dir: string) {
   const kubeconfig = environment['KUBECONFIG'];
-  // People export what the last run printed; that sandbox is gone, and a new one takes its place.
+  // Users export the KUBECONFIG of the previous run, whose sandbox is gone.
   const isOurs = kubeconfig !== undefined && resolve(kubeconfig).startsWith(resolve(dir) + sep);
   return {
     kubeconfig: kubeconfig && !isOurs ? kubeconfig : undefined,
@@ -66,8 +65,8 @@ export function givenFromOutside(environment: Record<string, string | undefined>
 }
 
 /**
- * Starts the servers and the sandbox, all at once, and when they answer, the services. Resolves when every process
- * runs; the services find their own way from there. Throws PROCESS_FAILED or ALREADY_RUNNING, with nothing left behind.
+ * Starts the servers and the sandbox in parallel, then the services. Resolves when every process runs. Throws
+ * PROCESS_FAILED or ALREADY_RUNNING, and then leaves nothing behind.
  */
 export async function startStack(options: StackOptions): Promise<Stack> {
   const { programs, ports = {}, report = () => {}, signal } = options;
@@ -98,7 +97,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
         return port;
       } catch (error) {
         servers.splice(servers.indexOf(server), 1);
-        // Somebody may have taken the port between our look and the server's start.
+        // Another process may have taken the port since it was checked.
         if (wantedPort !== undefined || attempt === 3 || signal?.aborted) throw error;
       }
     }
@@ -148,7 +147,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     const [natsUrl, redisUrl, kubeconfigPath] = await Promise.all([startNats(), startRedis(), startKube()]);
     signal?.throwIfAborted();
     const reach = { NATS_URL: natsUrl, REDIS_URL: redisUrl, KUBECONFIG: kubeconfigPath };
-    // One for all, so that what stands for a secret is the same in every record of this run.
+    // Shared, so that a secret has the same digest in every record of this run.
     const digestKey = environment['QUORATE_DIGEST_KEY'] || randomBytes(32).toString('hex');
     for (const { name, service } of serviceInstances(options.services, options.workers ?? 2)) {
       const definition: ProcessDefinition = {
@@ -179,7 +178,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
   }
 
   async function stop(): Promise<void> {
-    // The services first, so that none finds the others gone.
+    // The services first, so that they log no connection errors.
     await Promise.all(services.map((service) => service.stop()));
     await Promise.all(servers.map((server) => server.stop()));
     await release();
@@ -190,7 +189,7 @@ export async function startStack(options: StackOptions): Promise<Stack> {
     signal?.addEventListener('abort', () => reject(signal.reason));
   });
   aborted.catch(() => {
-    // Only the race below is for hearing it; a stop later on is the caller's.
+    // Only the race below handles it. The caller handles a later stop.
   });
   try {
     return { ...(await Promise.race([startAll(), aborted])), stop };

@@ -17,7 +17,7 @@ function substitutionOf({ metadata, spec }: KubeObject): string | undefined {
   return `The sandbox runs ${runs}, not the requested ${version}: it pulls no images, and this machine has that version.`;
 }
 
-/** Says each substitution once, also for clusters that are applied later. Ends when the signal is aborted. */
+/** Reports each substitution once, also for clusters that are applied later, until the signal is aborted. */
 export async function reportSubstitutions(
   watch: Omit<WatchOptions, 'type'>,
   say: (text: string) => void,

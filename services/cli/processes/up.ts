@@ -26,7 +26,7 @@ export interface UpOptions {
   example?: string;
   file?: string[];
   dir: string;
-  /** With it, the services are processes of their own; without, they are one. */
+  /** If set, the services run as separate processes. */
   workers?: number;
   install: boolean;
   yes?: true;
@@ -35,7 +35,7 @@ export interface UpOptions {
 
 const examplesFolder = join(import.meta.dirname, '../../../deploy/examples');
 
-/** `quorate up`: starts everything, shows what becomes of it, and stops it again when asked to. */
+/** `quorate up`: starts everything, shows progress, and stops on Ctrl-C. */
 export async function up(options: UpOptions): Promise<void> {
   const screen = openScreen(process.stdout);
   const say = (text: string) =>
@@ -47,7 +47,7 @@ export async function up(options: UpOptions): Promise<void> {
   const example = engineOf(options.example ?? '')?.example;
   if (options.example !== undefined && example === undefined)
     throw new QuorateError('CONFIG_INVALID', `${options.example} has no example`);
-  // Whoever brings a file of their own has what is installed, and what the first example needs.
+  // For a user's own file, only the first example's servers are installed.
   const needed = [example ?? engines[0]?.example].flatMap((each) => each?.servers ?? []);
   const given = givenFromOutside(process.env, dir);
   const programs = await ensurePrograms(
@@ -64,7 +64,7 @@ export async function up(options: UpOptions): Promise<void> {
       progress: downloadProgress(screen, say),
     },
   );
-  // Tries bubblewrap, so that a machine that forbids it is told before anything is started.
+  // Tests bubblewrap before anything starts, because some machines forbid it.
   if (programs.bwrap !== undefined) await findMachine(programVariables(programs));
 
   let stack: Stack | undefined;
@@ -83,14 +83,14 @@ export async function up(options: UpOptions): Promise<void> {
     };
     await follow(stack, example, options.file ?? [], programs, following);
   } catch (error) {
-    // Asked to stop in the middle of the start: that is no failure.
+    // Ctrl-C during startup is not a failure.
     if (!stop.signal.aborted) throw error;
   } finally {
     screen.region([]);
     if (stack !== undefined) {
       say('Stopping');
       await stack.stop();
-      say('Everything that was started here is stopped.');
+      say('All processes are stopped.');
     }
   }
 }
@@ -98,7 +98,7 @@ export async function up(options: UpOptions): Promise<void> {
 async function askForSudo(packages: string[]): Promise<boolean> {
   if (process.stdin.isTTY)
     return confirm(`Install ${packages.join(', ')} with sudo apt-get?`, process.stdin, process.stderr);
-  console.error('There is no terminal to ask at. With --yes, missing packages are installed with sudo.');
+  console.error('There is no terminal for a prompt. Use --yes to install missing packages with sudo.');
   return false;
 }
 
@@ -136,7 +136,7 @@ interface Following {
   isBrief: boolean;
 }
 
-/** Applies the files, shows what becomes of them, and goes on showing until asked to stop. */
+/** Applies the files, and shows progress until Ctrl-C. */
 async function follow(
   stack: Stack,
   example: Example | undefined,
@@ -152,7 +152,7 @@ async function follow(
   const end = new AbortController();
   try {
     await untilServed(kube, engines, signal);
-    // Whoever reads this may apply a cluster at once.
+    // The user may apply a cluster as soon as this is printed.
     say(`Running: ${stack.processes.map(({ name }) => name).join(', ')}`);
     screen.line(`KUBECONFIG=${stack.kubeconfigPath}`);
     const following = AbortSignal.any([signal, end.signal]);
@@ -187,7 +187,7 @@ async function follow(
     const substitutions = isSandbox && reportSubstitutions({ kube, log: view.log, signal: following }, say);
     await Promise.all([work(), progress.ended, substitutions]);
   } finally {
-    // A file that was refused ends the following as well as Ctrl-C does.
+    // A rejected file also stops the progress output.
     end.abort();
     await kube.close();
   }

@@ -11,8 +11,8 @@ const connectTimeoutMs = 5_000;
 const leaveTimeoutMs = 500;
 
 /**
- * Runs `work` with the bus that NATS_URL and its companions name, or else with that of the run in this folder.
- * Throws CONFIG_INVALID without either, and BUS_UNREACHABLE where nobody answers within 5 s.
+ * Runs `work` with the NATS in NATS_URL, or else that of the run in this folder. Throws CONFIG_INVALID without either,
+ * and BUS_UNREACHABLE after 5 s without a response.
  */
 export async function withBus<Result>(
   dir: string,
@@ -40,7 +40,7 @@ export async function withBus<Result>(
   try {
     return await work(bus);
   } finally {
-    // All is read or confirmed by now, so where NATS goes away in this moment there is nothing to wait for.
+    // Nothing is left to flush, so do not wait for an unreachable NATS.
     await Promise.race([bus.close().catch(() => {}), wait(leaveTimeoutMs)]);
   }
 }

@@ -7,12 +7,11 @@ export interface Exported {
   kube: string;
   key: ClusterKey;
   since: Date | undefined;
-  /** Since when the bus keeps what was read. */
+  /** The start of the retained history. */
   kept: Date | undefined;
   until: Date;
 }
 
-/** Writes what was read about a cluster to a file, and says so. */
 export async function exportRecords(path: string, about: Exported, records: RecordingEntry[]): Promise<void> {
   const { kube, key, since, kept, until } = about;
   const entries = inOrder(since === undefined ? records : from(since, records));
@@ -29,7 +28,7 @@ export async function exportRecords(path: string, about: Exported, records: Reco
   say(`${path}: ${entries.length} records of ${formatKey(key)}`);
 }
 
-/** Without the events from before `since`, but for the last of every object, which its next change is told by. */
+/** Drops events before `since`, except the last of each object, which is the baseline of its next change. */
 function from(since: Date, records: RecordingEntry[]): RecordingEntry[] {
   const isOlder = (entry: RecordingEntry) =>
     'event' in entry && Date.parse(entry.event.event.time) < since.getTime();

@@ -7,8 +7,8 @@ import { kubeFrom, namespaceFrom } from './arguments.ts';
 import { withBus } from './connection.ts';
 
 /**
- * The clusters that a person may mean by what they typed: `<engine>/<namespace>/<name>`; `<engine>/<name>` in the namespace
- * given, or else in the present one; or `<name>`, which may be of any engine. Empty where it is none of these.
+ * The clusters that an argument may mean: `<engine>/<namespace>/<name>`, `<engine>/<name>` in the given or current
+ * namespace, or `<name>` of any engine. Empty if it is malformed.
  */
 export function keysFrom(text: string, namespace: string | undefined): ClusterKey[] {
   const [first = '', second, ...rest] = text.split('/');
@@ -21,8 +21,8 @@ export function keysFrom(text: string, namespace: string | undefined): ClusterKe
 const keysIn = (texts: string[]): ClusterKey[] => texts.flatMap((text) => parseKey(text) ?? []);
 
 /**
- * The one of these clusters that there is. A single one is taken as it is, since it may be yet to come. Throws
- * KEY_UNCLEAR where there are several, or none of several.
+ * Picks the key that exists. A single key is not checked, because its cluster may not exist yet. Throws KEY_UNCLEAR
+ * unless exactly one of several exists.
  */
 export async function onlyKey(
   keys: readonly ClusterKey[],
@@ -36,7 +36,7 @@ export async function onlyKey(
   throw new QuorateError('KEY_UNCLEAR', `${what} ${named.map(formatKey).join(', ')}`);
 }
 
-/** The cluster that a person means, of those with records where the command reads them. */
+/** As `onlyKey`, among the clusters that have records. */
 export async function recordedKey(
   text: string,
   { namespace, from, kube, dir }: { namespace?: string; from?: string; kube?: string; dir: string },

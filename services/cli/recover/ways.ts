@@ -4,7 +4,7 @@ import { restoreType } from '../../../libs/members/backup/restore-resource.ts';
 import { acceptLossAnnotation, type StandingBlock } from '../../../libs/reconciler/blocked.ts';
 import type { Engine } from '../../../libs/reconciler/contract.ts';
 
-/** How a cluster can go on of which too much is lost. Quorate carries out each way step by step, when a person asks for it. Pure. */
+/** The recovery options of a cluster that has lost too many members. Pure. */
 
 export interface Lost {
   engine: Engine;
@@ -15,18 +15,18 @@ export interface Lost {
 }
 
 export interface WayOut {
-  /** What a person names to choose it. */
+  /** The value of `--with`. */
   with: string;
   says: string;
-  /** What is gone for good on this way. */
+  /** What this option loses permanently. */
   loses: string;
-  /** What is made to ask for it. */
+  /** The resources to create. */
   requests: KubeObject[];
-  /** What the cluster's own resource says to ask for it. */
+  /** The annotations to set on the cluster. */
   annotations?: Record<string, string>;
 }
 
-/** So many backups are offered: nobody goes far back without a reason, and `kubectl get backups` has the others. */
+/** Only the newest backups are offered. `kubectl get backups` lists the rest. */
 const mostBackups = 5;
 
 interface Status {
@@ -40,26 +40,32 @@ interface Status {
 
 const statusOf = (object: KubeObject): Status => (object['status'] ?? {}) as Status;
 
-/** What keeps the cluster from serving; `undefined` where it serves, so that there is nothing to recover from. */
+/** Why the cluster is unavailable. `undefined` if it is available. */
 export function lossOf({ resource }: Pick<Lost, 'resource'>): string | undefined {
   const { conditions = [], blocked } = statusOf(resource);
   const available = conditions.find(({ type }) => type === 'Available');
   if (available?.status === 'True' && blocked?.loss === undefined) return undefined;
-  return blocked?.evidence ?? available?.message ?? 'its status does not say how it is';
+  return blocked?.evidence ?? available?.message ?? 'its status gives no reason';
 }
 
 export function waysOut(lost: Lost): WayOut[] {
   return [...withoutLoss(lost), ...fromMembers(lost), ...fromBackups(lost)];
 }
 
-/** Where the cluster says what it could go on without. */
+/** For a blocked cluster that can continue if its loss is accepted. */
 function withoutLoss({ resource }: Lost): WayOut[] {
   const { loss } = statusOf(resource).blocked ?? {};
   if (loss === undefined) return [];
   const annotations = { [acceptLossAnnotation]: loss };
-  // Named by what is lost, so that nobody accepts more than was shown.
+  // The option is named after the loss, so that the user accepts only what was shown.
   return [
-    { with: loss, says: 'go on without what is gone', loses: 'nothing more', requests: [], annotations },
+    {
+      with: loss,
+      says: 'continue without the lost members',
+      loses: 'nothing more',
+      requests: [],
+      annotations,
+    },
   ];
 }
 
@@ -74,8 +80,8 @@ function fromMembers(lost: Lost): WayOut[] {
       const cluster = { kind: engine.resource.kind, name: resource.metadata.name };
       return {
         with: name,
-        says: `go on with what ${name} has`,
-        loses: 'what the others had agreed on without it, in the last moments before they were lost',
+        says: `continue with the data of ${name}`,
+        loses: 'the last writes that the other members committed without it',
         requests: [
           request(lost, backupType, backup, { cluster, member: name }),
           restore(lost, backup, backup),
@@ -97,8 +103,8 @@ function fromBackups(lost: Lost): WayOut[] {
     .slice(0, mostBackups)
     .map(({ name, size = '', completedAt = '' }) => ({
       with: name,
-      says: `go back to the backup ${name} (${size})`,
-      loses: `all since ${completedAt}, ${ago(now.getTime() - Date.parse(completedAt))}`,
+      says: `restore the backup ${name} (${size})`,
+      loses: `all writes since ${completedAt}, ${ago(now.getTime() - Date.parse(completedAt))}`,
       requests: [restore(lost, requestName(lost, name), name)],
     }));
 }
@@ -106,7 +112,7 @@ function fromBackups(lost: Lost): WayOut[] {
 const ago = (ms: number): string =>
   ms < 7_200_000 ? `${Math.round(ms / 60_000)} minutes ago` : `${Math.round(ms / 3_600_000)} hours ago`;
 
-/** Its time makes it another one than that of an earlier recovery. */
+/** The timestamp distinguishes it from an earlier recovery. */
 const requestName = ({ resource, now }: Lost, from: string): string => {
   const time = now.toISOString().slice(0, 19).replaceAll(/[-:T]/g, '');
   return `${from.startsWith(resource.metadata.name) ? from : `${resource.metadata.name}-${from}`}-${time}`;

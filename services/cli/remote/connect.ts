@@ -27,7 +27,7 @@ let found: Installed | undefined;
 /** The release that `connect` has found. */
 export const installed = (): Installed | undefined => found;
 
-/** The settings of a release that commands go by. */
+/** The release's settings that commands use. */
 const adopted = ['QUORATE_KUBE', 'QUORATE_NAMESPACES', 'QUORATE_KUBES_NAMESPACE'];
 
 const searchTimeoutMs = 10_000;
@@ -59,7 +59,7 @@ function contextFile(context: string): string {
   return file;
 }
 
-/** What cannot be reached is only warned of: the command may do without it, or says what it lacks. */
+/** An unreachable release is only a warning. The command may not need it. */
 export async function connect(target: Target, needsRecords: boolean): Promise<void> {
   if (!(await chooseKubeconfig(target)) || process.env['NATS_URL']) return;
   const namespace = target.quorateNamespace ?? (process.env['QUORATE_NAMESPACE'] || undefined);
@@ -82,6 +82,6 @@ export async function connect(target: Target, needsRecords: boolean): Promise<vo
         `Quorate in namespace ${found.namespace} has no running NATS of its own. Set NATS_URL to read its history.`,
       );
   } catch (error) {
-    console.error(`Without Quorate's history: ${messageOf(error)}`);
+    console.error(`Quorate's history is unavailable: ${messageOf(error)}`);
   }
 }

@@ -10,7 +10,10 @@ import type { ClusterKey } from '../../../libs/kube/key.ts';
 import type { Engine } from '../../../libs/reconciler/contract.ts';
 import { installed } from './connect.ts';
 
-/** A forecast asks the members, which a laptop cannot reach. So it is made in the installed Quorate, if the user may exec there. */
+/**
+ * A forecast queries the members, which a laptop cannot reach. So it runs in the installed Quorate, if the user may
+ * exec there.
+ */
 
 export const planEdit = (looking: Looking, manifest: Manifest): Promise<Foreseen> =>
   thereOrHere(looking, manifest, () => foreseeEdit(looking, manifest));

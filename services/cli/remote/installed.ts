@@ -10,17 +10,17 @@ import { createTurns } from '../../../libs/service/turns.ts';
 import { execIn, forwardPort } from './kubectl.ts';
 import { findLease, isHeldBy } from './leader.ts';
 
-/** A Quorate that its chart has installed, as it is reached from outside, with the permissions of the kubeconfig. */
+/** A Helm release of Quorate, reached with the permissions of the kubeconfig. */
 export interface Installed {
   namespace: string;
-  /** The settings of its worker that are no secrets. */
+  /** The worker's settings, without secrets. */
   settings: Record<string, string | undefined>;
   /** The URL of a port-forward to its bundled NATS, which lasts until the signal is aborted; `undefined` if it has none. */
   forwardNats(log: Log, signal: AbortSignal): Promise<string | undefined>;
   /**
-   * Runs `quorate plan` in the pod of a worker, where members can be reached: for an edit, or for the deletion of a cluster. One runs at
-   * a time, because it takes of that container's memory. One whose signal is aborted before its turn is skipped. Throws KUBE_FORBIDDEN
-   * without the permission for `pods/exec`.
+   * Runs `quorate plan` for an edit or a deletion in a worker's pod, which can reach the members. Calls are serialized,
+   * because they use that container's memory. An aborted call that has not started is skipped. Throws KUBE_FORBIDDEN
+   * without the permission `pods/exec`.
    */
   foresee(asked: Manifest | ClusterKey, signal: AbortSignal): Promise<Foreseen>;
 }
@@ -50,7 +50,7 @@ export async function releaseNamespace(kube: ReadableKube, signal?: AbortSignal)
   return crd?.metadata.annotations?.['meta.helm.sh/release-namespace'] ?? 'quorate';
 }
 
-/** `undefined` where there is none, or no permission to look for it. `signal` is for this search alone. */
+/** `undefined` if there is none, or RBAC forbids the search. `signal` covers only the search. */
 export async function findInstalled(
   kube: ReadableKube,
   given?: string,
@@ -76,7 +76,7 @@ export async function findInstalled(
         return container ? [{ container, pod: { namespace, name } }] : [];
       })[0];
   };
-  // Of all containers, those of workers alone are told where Redis is.
+  // Only workers have REDIS_URL.
   const isWorker = ({ env = [] }: Container) => env.some(({ name }) => name === 'REDIS_URL');
   const hasNats = ({ ports = [] }: Container) =>
     ports.some(({ containerPort }) => containerPort === natsPort);
@@ -91,7 +91,7 @@ export async function findInstalled(
       const findPod = async () => (await find(hasNats))?.pod;
       return `nats://127.0.0.1:${await forwardPort(findPod, natsPort, { log, signal: lasting })}`;
     },
-    // One that has begun is not ended: without its kubectl it would go on in the pod, beside the next.
+    // A started forecast is not aborted: it would continue in the pod, beside the next one.
     foresee: (asked, wanted) =>
       inTurn(async () => {
         const { pod, container } = (await find(isWorker)) ?? first;

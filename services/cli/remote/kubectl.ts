@@ -44,7 +44,7 @@ export async function execIn(
     ...command,
   ];
   const running = promisify(execFile)(await kubectl(), args, { timeout: 120_000, maxBuffer: 2 ** 24 });
-  // Where kubectl ends without reading, its exit code tells why.
+  // If kubectl exits without reading, its exit code has the reason.
   running.child.stdin?.on('error', () => {}).end(input);
   return (await running).stdout;
 }
@@ -63,7 +63,7 @@ export async function forwardPort(
   let hasListened = false;
   const forwardOnce = async (): Promise<string> => {
     const pod = await findPod();
-    if (!pod) return 'its pod does not run';
+    if (!pod) return 'its pod is not running';
     const args = [
       'port-forward',
       '--address=127.0.0.1',

@@ -3,7 +3,7 @@ import type { ReadableKube } from '../../../libs/kube/kube.ts';
 import { type LeaseState, leaseStateOf } from '../../../libs/kube/lease.ts';
 import { resourceTypes } from '../../../libs/kube/object.ts';
 
-/** What the Lease of an installed Quorate tells a person. */
+/** Warnings derived from the Lease of an installed Quorate. */
 
 /** The Lease that was renewed last; `undefined` if there is none, or no permission to list them. */
 export async function findLease(
@@ -23,7 +23,7 @@ export async function findLease(
 export const isHeldBy = (lease: LeaseState | undefined, pod: string): boolean =>
   lease?.holder.startsWith(pod) === true;
 
-/** Far longer than a takeover, and than clocks differ, in milliseconds. */
+/** Much longer than a failover, or than clock skew. */
 const staleMs = 60_000;
 
 export function leaseWarning(

@@ -7,8 +7,8 @@ import { kubeFrom } from '../records/arguments.ts';
 import { readRun } from '../run-folder.ts';
 
 /**
- * The API that KUBECONFIG names, or else that of the run in this folder, or of the pod that this runs in; `kube` is its
- * id where it is given one. Throws CONFIG_INVALID without any.
+ * The API server in KUBECONFIG, or else that of the run in this folder, or of this pod. Throws CONFIG_INVALID without
+ * any.
  */
 export async function findPlace(dir: string, kube?: string): Promise<Place> {
   const run = await readRun(resolve(dir));
@@ -19,7 +19,7 @@ export async function findPlace(dir: string, kube?: string): Promise<Place> {
       `KUBECONFIG is not set, there is no ~/.kube/config, and no "quorate up" runs in ${resolve(dir)}`,
     );
   }
-  // The records of a run here are about the API of that run alone.
+  // A local run's records apply only to its own API server.
   const natsUrl =
     process.env['NATS_URL'] || (kubeconfigPath === run?.kubeconfigPath ? run?.natsUrl : undefined);
   const { QUORATE_NAMESPACES: namespaces } = readConfig(settings.pick({ QUORATE_NAMESPACES: true }));

@@ -1,7 +1,7 @@
 import type { Result } from './results.ts';
 import type { Survey } from './survey.ts';
 
-/** What a replay found, for programs. Pure. */
+/** Replay results as JSON. Pure. */
 
 const entryOf = ({ decision: { id, key, time }, replayed }: Result): object => ({
   decision: id,

@@ -4,15 +4,17 @@ import { blockedBy, type Decision } from '../../../libs/reconciler/decision.ts';
 import type { Difference } from '../../../libs/reconciler/difference.ts';
 import type { Result } from './results.ts';
 
-/** What a replay found, as lines for people. Pure. */
+/** Replay results as text. Pure. */
 
-/** One pass in one line, and what differs below it. */
+/** One line per reconcile, with its differences below. */
 export function resultLines({ decision, replayed, presentVersion }: Result, paint: Paint): string[] {
   const { time, plan, error, id, engine } = decision;
   const situation = plan?.reason ?? `ended early: ${error?.code}`;
   const { name, version } = engine;
   const by =
-    version === presentVersion ? '' : `: ${name} ${version} decided, this is ${name} ${presentVersion}`;
+    version === presentVersion
+      ? ''
+      : `: recorded by ${name} ${version}, replayed by ${name} ${presentVersion}`;
   const outcomes = {
     equal: paint('green', 'equal'),
     different: paint('red', 'different') + by,
@@ -38,7 +40,7 @@ function differenceLines({ part, recorded, replayed }: Difference, paint: Paint)
 const longestText = 300;
 const folded = (text: string) => (text.length > longestText ? `${text.slice(0, longestText)}…` : text);
 
-/** One pass whole: what woke it, what it decided, what came of it, and on request what it saw. */
+/** One reconcile in full: triggers, plan, outcome and optionally facts. */
 export function detailLines(result: Result, paint: Paint, withFacts: boolean): string[] {
   const { decision } = result;
   const { plan, error, steps, wokenBy, worker, engine, key } = decision;
@@ -49,7 +51,7 @@ export function detailLines(result: Result, paint: Paint, withFacts: boolean): s
   return [
     ...resultLines(result, paint),
     paint('dim', `  ${key}, decision ${decision.id} by ${worker}, engine ${engine.name} ${engine.version}`),
-    paint('dim', `  woken by ${wokenBy.join(', ') || 'nothing but the time'}`),
+    paint('dim', `  triggered by ${wokenBy.join(', ') || 'a requeue'}`),
     ...(plan ? [`  ${plan.message}`] : []),
     ...(blocked ? [paint('yellow', `  blocked: ${blocked.rule}: ${blocked.evidence}`)] : []),
     ...outcomes,
@@ -64,7 +66,7 @@ const factLines = ({ spec, facts }: Decision): string[] =>
     .split('\n')
     .map((line) => `  ${line}`);
 
-/** The passes that differ, and how many there are of each kind. */
+/** The reconciles that differ, and a summary. */
 export function reportLines(results: readonly Result[], paint: Paint): string[] {
   const of = (outcome: string) => results.filter(({ replayed }) => replayed.outcome === outcome);
   const counts = [
@@ -74,6 +76,6 @@ export function reportLines(results: readonly Result[], paint: Paint): string[] 
   ];
   return [
     ...of('different').flatMap((result) => resultLines(result, paint)),
-    `${results.length} passes replayed: ${counts.join(', ')}`,
+    `${results.length} reconciles replayed: ${counts.join(', ')}`,
   ];
 }

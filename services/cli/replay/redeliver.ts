@@ -8,24 +8,23 @@ import { inOrder } from '../../../libs/inspect/timeline/timeline.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { wait } from '../../../libs/service/backoff.ts';
 
-/** An event that happened, on its way through the pipeline once more. */
 export interface Redelivery {
   parts: EventParts;
   event: EventEnvelope;
-  /** How long after the one before it happened, in milliseconds. */
+  /** The original delay after the previous event. */
   afterMs: number;
 }
 
 /**
- * The recorded events in the order in which they happened, as new ones: of an id of their own, because the bus keeps
- * one of each, marked with the id of the first, and of the kube where they are delivered. Pure.
+ * Copies the recorded events in their original order, for the target Kubernetes cluster. Each gets a new ID, because
+ * NATS deduplicates by ID, and refers to its original. Pure.
  */
 export function redeliveriesOf(records: readonly RecordingEntry[], kube: string, run: string): Redelivery[] {
   const happened = inOrder(records).flatMap((record) => {
     if (!('event' in record)) return [];
     const parts = parseEventSubject(record.event.subject);
     const read = parseEvent(JSON.stringify(record.event.event));
-    // What was delivered again already did not happen a second time.
+    // Skip earlier redeliveries.
     return parts && read.ok && read.event.redeliveryof === undefined ? [{ parts, event: read.event }] : [];
   });
   return happened.map(({ parts, event }, index) => {
@@ -40,7 +39,7 @@ export function redeliveriesOf(records: readonly RecordingEntry[], kube: string,
 
 export interface RedeliverOptions {
   kube: string;
-  /** How many times as fast as it happened. */
+  /** A multiple of the original pace. */
   speed: number;
   /** Ask before each event instead of keeping its pace. */
   step: boolean;
@@ -49,8 +48,8 @@ export interface RedeliverOptions {
 }
 
 /**
- * Publishes the recorded events again, for the workers alone: each wakes its cluster. A pass reads the present and
- * not the event, so nothing is done twice. Returns how many were published; fewer than there are where it was ended.
+ * Republishes the events for the workers. Each triggers a reconcile, which reads the current state, so nothing is done
+ * twice. Returns the number published.
  */
 export async function redeliver(
   bus: Bus,
@@ -65,8 +64,8 @@ export async function redeliver(
       const object = nameOf(event.data);
       const what = `${index + 1} of ${redeliveries.length}: ${object} ${event.type.split('.').at(-1)} (${event.time})`;
       if (input && answers) {
-        // Not readline's own prompt, which fails where the answers have come to their end.
-        process.stdout.write(`${what}; Enter to deliver it, q to end > `);
+        // readline's own prompt fails at the end of the input.
+        process.stdout.write(`${what}; Enter to deliver it, q to quit > `);
         const { value, done } = await answers.next();
         if (done || value.trim() === 'q') return index;
       } else await wait(afterMs / speed, signal);

@@ -6,11 +6,11 @@ import { type Replayed, replay } from '../../../libs/reconciler/replay.ts';
 export interface Result {
   decision: Decision;
   replayed: Replayed;
-  /** The version of the engine in the code at hand. */
+  /** The engine's version in this build. */
   presentVersion: number;
 }
 
-/** Replays every record. Throws RECORDING_REFUSED where one is of an engine that this version does not know. */
+/** Throws RECORDING_REFUSED for a record of an unknown engine. */
 export function replayAll(decisions: readonly Decision[], planners = plannerOf): Result[] {
   return decisions.map((decision) => {
     const planner = planners(decision.engine.name);
@@ -20,7 +20,7 @@ export function replayAll(decisions: readonly Decision[], planners = plannerOf):
   });
 }
 
-/** The one of that id, or of an id that begins so; or else the last that began no later than that time. */
+/** Finds a reconcile by ID or ID prefix, or else the last that started by that time. */
 export function findAt(results: readonly Result[], at: string): Result | undefined {
   const byId = results.filter(({ decision }) => decision.id.startsWith(at));
   if (byId.length > 0) return byId.length === 1 ? byId[0] : undefined;

@@ -4,7 +4,7 @@ import type { Decision } from '../../../libs/reconciler/decision.ts';
 import { resultLines } from './lines.ts';
 import { type Result, replayAll } from './results.ts';
 
-/** What the passes of many clusters come to. It keeps one pass for each way to differ, so a month of them fits into memory. */
+/** A replay of many clusters. It keeps one example per kind of difference, so a month of records fits in memory. */
 export interface Survey {
   keys: Set<string>;
   counts: Record<Result['replayed']['outcome'] | 'unreadable', number>;
@@ -40,7 +40,7 @@ const counted = (count: number, one: string, many: string) => `${count} ${count 
 export function surveyLines({ keys, counts, differences }: Survey, paint: Paint): string[] {
   const { equal, different, undecided, unreadable } = counts;
   const of = (passes: number, { size }: Set<string>) =>
-    `${counted(passes, 'pass', 'passes')} of ${counted(size, 'resource', 'resources')}`;
+    `${counted(passes, 'reconcile', 'reconciles')} of ${counted(size, 'resource', 'resources')}`;
   const outcomes = [
     paint('green', `${equal} equal`),
     ...(different > 0 ? [paint('red', `${different} different`)] : []),

@@ -12,7 +12,7 @@ export function changeLines(before: readonly ClusterView[], after: readonly Clus
   ];
 }
 
-/** Of the same changes: how many members are ready, what blocks a cluster, and that it is available. Pure. */
+/** As `changeLines`, with only ready members, Blocked and Available. Pure. */
 export function milestoneLines(before: readonly ClusterView[], after: readonly ClusterView[]): string[] {
   const told = (cluster: ClusterView | undefined): string | undefined => {
     if (!cluster) return undefined;
@@ -51,12 +51,12 @@ function clusterChanges(before: ClusterView | undefined, after: ClusterView): st
   return lines;
 }
 
-/** The steps of a pass that did or tried something, one line each with its why, and what ended it early. Pure. */
+/** One line for each attempted step of a reconcile, and for its error. Pure. */
 export function stepLines(decision: Decision, paint: Paint): string[] {
   const lines = decision.steps.flatMap(({ step, outcome, why, detail }) => {
     const text = `${decision.key}: ${capitalized(step)}: ${why}`;
     if (outcome === 'done') return [`${paint('green', '✔')} ${text}${detail ? ` (${detail})` : ''}`];
-    if (outcome === 'moved') return [`${paint('yellow', '↻')} ${text}; looking again: ${detail ?? ''}`];
+    if (outcome === 'moved') return [`${paint('yellow', '↻')} ${text}; precondition failed: ${detail ?? ''}`];
     if (outcome === 'failed') return [`${paint('red', '✘')} ${text}; failed: ${detail ?? ''}`];
     return [];
   });
@@ -67,5 +67,5 @@ export function stepLines(decision: Decision, paint: Paint): string[] {
   return lines;
 }
 
-/** As the step is called in the Kubernetes Events, too. */
+/** Matches the reason of the step's Kubernetes Event. */
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 
-/** Asks a question that only a clear yes answers: not Enter, and not the end of the input. */
+/** Only an explicit yes confirms. Enter and the end of the input do not. */
 export const confirm = async (
   question: string,
   input: NodeJS.ReadableStream,

@@ -1,6 +1,6 @@
 import type { Log } from '../../../libs/service/log.ts';
 
-/** A log for people at a terminal: what is worth telling, as a sentence with its reason. */
+/** A logger that prints plain sentences for a terminal. */
 export function logTo(say: (line: string) => void): Log {
   const tell = (fields: object, message: string) => {
     const { reason } = fields as { reason?: unknown };

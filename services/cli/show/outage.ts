@@ -16,12 +16,12 @@ export interface Affected {
 }
 
 const meanings: Record<Affected['outcome'], string> = {
-  Stopped: 'stops serving',
-  Unknown: 'its status does not say',
+  Stopped: 'becomes unavailable',
+  Unknown: 'its status has no placement',
   Waits: 'its PDB holds the drain until an evicted member is back',
-  Failover: 'writes pause until another member leads',
-  Switchover: 'leadership moves, and it serves on',
-  Degraded: 'serves on with fewer members',
+  Failover: 'writes pause until the failover',
+  Switchover: 'switches over, and stays available',
+  Degraded: 'stays available with fewer members',
 };
 
 const worstFirst = Object.keys(meanings);

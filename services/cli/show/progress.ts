@@ -13,7 +13,7 @@ import type { Screen } from './screen.ts';
 
 export interface ProgressOptions {
   kube: WatchableKube;
-  /** Without it the steps themselves are not told, only what comes of them. */
+  /** Without it, steps are not shown, only their effects. */
   natsUrl: string | undefined;
   engines: readonly Engine[];
   /** The keys of the clusters to show; all without it. */
@@ -31,27 +31,27 @@ export interface ProgressOptions {
 
 export interface Progress {
   /**
-   * Resolves once each of these clusters is settled, or blocked for a while; from then on changes are shown as lines on a
-   * terminal, too. `undefined` where the signal is aborted before.
+   * Resolves once each cluster is healthy, or has been blocked for a while. Later changes are printed as lines, also on
+   * a terminal. `undefined` if aborted first.
    */
   untilEnded(keys: readonly string[]): Promise<End | undefined>;
-  /** Resolves when the signal is aborted; rejects where following failed for good. */
+  /** Resolves when the signal is aborted. Rejects if a watch fails permanently. */
   ended: Promise<void>;
 }
 
 export type End = 'settled' | 'blocked';
 
-/** How the way of a cluster to its present spec ends; `undefined` while it goes on. A paused one is left as it is. */
+/** `undefined` while the cluster is still converging. A paused cluster counts as finished. */
 const endOf = ({ settled, blocked, phase }: ClusterView): End | undefined =>
   settled || phase === 'Paused' ? 'settled' : blocked ? 'blocked' : undefined;
 
-/** What blocks a cluster for less may be over with the next pass, e.g. when a member is back that was slow to answer. */
+/** A shorter block may clear with the next reconcile, e.g. after a slow response. */
 const blockedMs = 5_000;
 
-/** Changes come in bursts; one view for all of a burst is enough for a person. */
+/** Redraws once per burst of changes. */
 const burstMs = 40;
 
-/** Shows what happens to all clusters: steps as lines, members in the region of a terminal or as lines, too. */
+/** Prints steps as lines. Members are redrawn in place on a terminal, and printed as lines otherwise. */
 export function showProgress(options: ProgressOptions): Progress {
   const { kube, natsUrl, engines, only, screen, paint, say, log, since, signal } = options;
   const isShown = ({ key }: { key: string }) => only === undefined || only.includes(key);
@@ -83,7 +83,7 @@ export function showProgress(options: ProgressOptions): Progress {
         if (!isShown(decision)) return;
         state.decision(decision);
         const lines = isBrief && !failsLastingly(decision) ? [] : stepLines(decision, paint);
-        // A pass that fails again in the same way is no news.
+        // Do not repeat an identical failure.
         const news = lines.join('\n');
         if (news !== lastLines.get(decision.key)) for (const line of lines) say(line);
         lastLines.set(decision.key, news);

@@ -1,8 +1,8 @@
-/** Where progress is shown: lines that stay, and on a terminal a region below them that is drawn anew. */
+/** Permanent lines, and on a terminal a region below them that is redrawn. */
 export interface Screen {
   readonly isTerminal: boolean;
   line(text: string): void;
-  /** Replaces the region; nothing happens where there is no terminal. */
+  /** Does nothing without a terminal. */
   region(lines: readonly string[]): void;
 }
 
@@ -11,7 +11,7 @@ const eraseBelow = '\x1b[0J';
 const wrapOff = '\x1b[?7l';
 const wrapOn = '\x1b[?7h';
 
-/** Texts from specs, logs and Events must not steer the terminal. Only `colours` pass: those that we paint with. */
+/** Text from specs, logs and Events must not control the terminal. With `colours`, only our own colour codes pass. */
 export const printable = (text: string, colours = false): string =>
   text.replace(/\p{Cc}(\[(?:[12]|22|3[12369])m)?/gu, (found, colour?: string) =>
     /^[\n\t]/.test(found) || (colours && colour && found.startsWith('\x1b'))
@@ -19,12 +19,12 @@ export const printable = (text: string, colours = false): string =>
       : `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}${colour ?? ''}`,
   );
 
-/** As `console.log`, for a text that may quote others. */
+/** As `console.log`, for untrusted text. */
 export const printLines = (text: string): void => console.log(printable(text, process.stdout.isTTY));
 
 export function openScreen(stream: NodeJS.WriteStream): Screen {
   let shown: readonly string[] = [];
-  // A reader that went away (`| head`) must not end what runs: the words are lost, the work goes on.
+  // A closed pipe (`| head`) must not stop the command.
   stream.on('error', () => {});
 
   const up = () => (shown.length > 0 ? `\x1b[${shown.length}A\r${eraseBelow}` : '');

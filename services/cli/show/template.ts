@@ -5,8 +5,8 @@ import type { Engine } from '../../../libs/reconciler/contract.ts';
 const columns = 100;
 
 /**
- * A resource to start from, as YAML: every field of the spec with what its schema says of it. With a preset, only what must be
- * there is set, since all that is set takes the place of the preset's value. Pure.
+ * A starter manifest with every spec field and its description. With a preset, only required fields are set, because a
+ * set field overrides the preset. Pure.
  */
 export function templateOf({ resource, example }: Engine, name: string, preset?: string): string {
   const { group, version, kind, plural, description, spec } = resource;
@@ -19,7 +19,7 @@ export function templateOf({ resource, example }: Engine, name: string, preset?:
     return ['', ...comment(schema.description ?? ''), isSet ? line : `# ${line}`];
   });
   return [
-    ...comment(`${description} "kubectl explain ${plural}.spec" tells more of each field.`),
+    ...comment(`${description} See "kubectl explain ${plural}.spec" for each field.`),
     ...[
       `apiVersion: ${group}/${version}`,
       `kind: ${kind}`,
@@ -37,7 +37,7 @@ const saysMuch = (value: unknown): boolean => Boolean(value) && !['{}', '[]'].in
 const inOneLine = (value: unknown): string =>
   stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();
 
-/** The shape of a value that a person has to fill in. */
+/** A placeholder for the user to fill in. */
 function outlineOf({ type, required = [] }: Schema): string {
   if (required.length > 0) return `{ ${required.map((field) => `${field}: …`).join(', ')} }`;
   return { object: '{}', array: '[]', boolean: 'true' }[type ?? ''] ?? '…';

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { paintFor } from '../../../libs/inspect/text/paint.ts';
-import { factLines } from '../../../libs/inspect/timeline/facts.ts';
+import { factLines, factsIn } from '../../../libs/inspect/timeline/facts.ts';
 import { dayLine, entryLines, hangingIndent, sameLines } from '../../../libs/inspect/timeline/lines.ts';
 import {
   createTeller,
@@ -12,12 +12,12 @@ import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { openScreen } from './screen.ts';
 
 export interface StoryShown {
-  /** Tells more of it; the entries may come in any order, but none that belongs before those of an earlier call. */
+  /** Entries may be unordered, but must not precede those of an earlier call. */
   tell(entries: readonly RecordingEntry[]): void;
   end(): void;
 }
 
-/** Shows the story of one cluster on a stream: text for a terminal or a pipe, or a line of JSON for every entry. */
+/** Writes a cluster's timeline as text, or as one JSON line per entry. */
 export function storyTo(
   stream: NodeJS.WriteStream,
   options: {
@@ -31,12 +31,13 @@ export function storyTo(
   const screen = openScreen(stream);
   const paint = paintFor(stream);
   const storyOf = createTeller();
-  /** Passes that found the same as the one before are one line, which is told when there is something else to tell. */
+  /** Repeated reconciles are collapsed into one line, printed before the next other entry. */
   let same: Pass[] = [];
   let count = 0;
+  let lastFacts = '';
   let lastTime: string | undefined;
   if (since !== undefined && kept !== undefined && kept > since)
-    console.error(paint('dim', `What is kept begins at ${kept.toISOString()}: nothing of before is told.`));
+    console.error(paint('dim', `The retained history starts at ${kept.toISOString()}.`));
 
   const show = (entry: StoryEntry) => {
     if (since !== undefined && Date.parse(entry.time) < since.getTime()) return;
@@ -45,6 +46,10 @@ export function storyTo(
     if (form === 'details' && entry.type === 'pass' && entry.same) return void same.push(entry);
     const lines = (form === 'details' ? entryLines : factLines)(entry, paint);
     if (lines.length === 0) return;
+    // A step that keeps failing in the same way is printed once. `-v` has every attempt.
+    const facts = factsIn(entry, paint).join('\n');
+    if (form === 'facts' && entry.type === 'pass' && facts === lastFacts) return;
+    lastFacts = facts;
     tellSame();
     print(lines, entry.time);
   };
@@ -71,7 +76,9 @@ export function storyTo(
       tellSame();
       if (count > 0) return;
       const from =
-        kept === undefined ? 'nothing at all is kept' : `what is kept begins at ${kept.toISOString()}`;
+        kept === undefined
+          ? 'no history is retained'
+          : `the retained history starts at ${kept.toISOString()}`;
       console.error(`Nothing is recorded of ${key}${since ? ` since ${since.toISOString()}` : ''}; ${from}.`);
     },
   };
@@ -86,7 +93,7 @@ function jsonLines(entry: StoryEntry): string[] {
   );
 }
 
-/** A line as rows of the terminal, the later ones under the first one's text; in a pipe there is no width. */
+/** Wraps with a hanging indent on a terminal. */
 function wrapped(line: string, stream: NodeJS.WriteStream): string[] {
   const columns = stream.isTTY ? stream.columns : Number.POSITIVE_INFINITY;
   const widthOf = (text: string) => stripVTControlCharacters(text).length;

@@ -6,16 +6,15 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
-/** What the probes and the commands of people ask of a container. */
+/** What probes and `kubectl exec` need in a container. */
 const shell = ['dash', 'coreutils', 'grep', 'sed', 'tar'];
 
 const extract =
   'dpkg-deb --fsys-tarfile "$1" | tar --extract --same-permissions --keep-directory-symlink --directory "$2"';
 
 /**
- * Makes `root` a root file system with these packages of a release of Debian and all that they depend on. It needs no
- * root and nothing installed but apt and dpkg; the machine's own lists and packages stay as they are. The first of the
- * packages must have that version.
+ * Builds a root file system from these Debian packages and their dependencies. It needs only apt and dpkg, not root,
+ * and leaves the machine's packages unchanged. The first package must have `version`.
  */
 export async function unpackDebian(
   root: string,
@@ -24,7 +23,7 @@ export async function unpackDebian(
   version: string,
 ): Promise<void> {
   await mkdir(dirname(root), { recursive: true });
-  // Beside its place until it is whole, since several processes may do this at once.
+  // A temporary folder, because several processes may do this at once.
   const work = await mkdtemp(`${root}.`);
   try {
     const fresh = join(work, 'root');

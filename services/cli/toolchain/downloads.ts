@@ -23,8 +23,7 @@ const limited = createTurns(4);
 const retryPausesMs = [500, 2000, 8000];
 
 /**
- * Servers that Debian does not have, downloaded once into a folder for each version: jars as they are, packages of conda
- * unpacked, and of wheels their programs. Each file is checked when it comes.
+ * Servers that Debian lacks, downloaded once per version as jars, conda packages or wheels. Every file is checksummed.
  */
 
 const linesOf = ({ lists }: Downloads, version: string): string[] =>
@@ -32,14 +31,14 @@ const linesOf = ({ lists }: Downloads, version: string): string[] =>
     .trim()
     .split('\n');
 
-/** Where a version is. Another list has another folder. */
+/** The folder's name depends on the file list. */
 export const folderOf = (image: string, downloads: Downloads, version: string): string =>
   join(cacheFolder(image), `${version}-${digest(linesOf(downloads, version))}`);
 
 export const isDownloaded = (image: string, downloads: Downloads, version: string): boolean =>
   existsSync(folderOf(image, downloads, version));
 
-/** The folders of an image of that version: where a container finds them → where they are here. */
+/** The image's mounts: container path → host path. */
 export function foldersOf(image: string, downloads: Downloads, version: string): Record<string, string> {
   const folder = folderOf(image, downloads, version);
   return Object.fromEntries(
@@ -57,10 +56,7 @@ export interface Progress {
   bytes: number;
 }
 
-/**
- * Fetches the files of a list that `kept` does not have yet, so that a later attempt goes on where this one failed. Returns their paths,
- * in the order of the list.
- */
+/** Downloads the files that `kept` lacks, so that a retry resumes. Returns their paths in list order. */
 export async function fetchFiles(
   lines: string[],
   kept: string,
@@ -94,7 +90,7 @@ export async function download(
   const folder = folderOf(image, downloads, version);
   if (existsSync(folder)) return;
   const kept = `${folder}-files`;
-  // Beside its place until it is whole, since several processes may do this at once.
+  // A temporary folder, because several processes may do this at once.
   const work = await mkdtemp(`${folder}.`);
   try {
     const fresh = join(work, 'fresh');

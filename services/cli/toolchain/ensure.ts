@@ -11,13 +11,13 @@ export interface Ensuring {
   servers?: readonly Servers[];
   /** Asked before sudo installs these packages. If absent, it may. */
   mayUseSudo?(packages: string[]): Promise<boolean>;
-  /** Shows how far a download is, in place of the text before; an empty one when it has ended. */
+  /** Replaces the previous progress text. Empty when the download has finished. */
   progress?(text: string): void;
 }
 
 /**
- * Finds all the programs, and the servers that the sandbox is to run, and installs or downloads what is missing where that is
- * allowed, after saying so. Throws PROGRAM_MISSING with one list of all that is still missing.
+ * Finds the programs and the sandbox's servers, and installs or downloads missing ones if allowed. Throws
+ * PROGRAM_MISSING with all that are still missing.
  */
 export async function ensurePrograms(
   names: readonly ProgramName[],

@@ -17,7 +17,7 @@ const run = promisify(execFile);
 /** What a sandbox offers: `<name>:<version>` → image. */
 export type Images = Record<string, Image>;
 
-/** Images of the servers that this machine has, each in the version that it has. */
+/** Images of the locally installed servers. */
 export async function installedImages(all: readonly Servers[]): Promise<Images> {
   const found = await Promise.all(
     all.map(async (servers) => {
@@ -32,8 +32,8 @@ export async function installedImages(all: readonly Servers[]): Promise<Images> 
 }
 
 /**
- * Images of all versions that are known. The machine's own serve where they have just that version; of the others a root
- * file system is made of Debian's packages, or they are downloaded, which takes some seconds, and kept for the next run.
+ * Images of all known versions. A local server is used if its version matches. The others are built from Debian
+ * packages or downloaded, and cached.
  */
 export async function everyImage(all: readonly Servers[]): Promise<Images> {
   const found = all.map(async (servers) => {
@@ -64,7 +64,7 @@ const downloadedImages = (servers: Servers, downloads: Downloads): [string, Imag
       return [name, { ...image, folders: foldersOf(servers.image, downloads, version) }];
     });
 
-/** Quorate's own, for the pods of backups: this very program. */
+/** Quorate's own image, for backup pods. */
 export function ownImage(): Images {
   const repository = join(import.meta.dirname, '../../..');
   const folders = isPackage ? packageFolders(repository) : checkoutFolders(repository);

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { machine } from './find.ts';
 
-/** The command prefix that makes root of us; `undefined` where there is none. */
+/** The command prefix that gains root. `undefined` if there is none. */
 export type Privilege = readonly string[] | undefined;
 
 /** None is needed for root itself. sudo is not even tried unless `mayUseSudo` agrees; at a terminal it may ask for a password. */
@@ -21,18 +21,17 @@ export function hasApt(): boolean {
 }
 
 /**
- * Installs Debian packages with one call of apt-get. None of the services that the packages bring is started, now or
- * at the next boot: Quorate starts its own, and nothing else on the machine may be touched. Returns apt-get's exit code
- * and output.
+ * Installs Debian packages without starting or enabling their services, because Quorate starts its own. Returns
+ * apt-get's exit code and output.
  */
 export function installPackages(packages: readonly string[], privilege: readonly string[]): Promise<Ran> {
   return run([...privilege, '/bin/sh', '-c', installScript, 'quorate-install', ...packages]);
 }
 
 /**
- * Runs as root as a whole, so that what it sets up it also takes away, however it ends. invoke-rc.d asks
- * /usr/sbin/policy-rc.d before it starts a service, and 101 forbids it (invoke-rc.d(8)); an administrator's own policy
- * is left as it is. Under systemd, packages enable their units for the next boot, policy or not.
+ * The whole script runs as root, so that it can always clean up. Exit code 101 from /usr/sbin/policy-rc.d stops
+ * invoke-rc.d(8) from starting a service. An existing policy is kept. Under systemd, packages enable their units
+ * regardless.
  */
 const installScript = `
 set -u
@@ -84,7 +83,7 @@ function run([program = '', ...parameters]: readonly string[]): Promise<Ran> {
       stream.on('data', (chunk: Buffer) => {
         output += chunk;
       });
-    // 127 is what a shell says of a program that is not there.
+    // The shell's exit code for a missing program.
     child.once('error', () => resolve({ exitCode: 127, output }));
     child.once('close', (code) => resolve({ exitCode: code ?? 1, output }));
   });

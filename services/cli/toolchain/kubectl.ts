@@ -8,7 +8,7 @@ export interface KubectlVersion {
   minor: number;
 }
 
-/** The version that this kubectl says it has, or `undefined` where it does not run or says something else. */
+/** `undefined` if it does not run or prints no version. */
 export async function kubectlVersion(path: string): Promise<KubectlVersion | undefined> {
   try {
     const { stdout } = await run(path, ['version', '--client', '--output=json'], { timeout: 10_000 });

@@ -7,9 +7,9 @@ export const programs = {
   bwrap: { command: 'bwrap', variable: 'BWRAP', debianPackage: 'bubblewrap' },
   // Debian's kubectl (kubernetes-client) may be years older than what is needed here; npm brings a new one.
   kubectl: { command: 'kubectl', variable: 'KUBECTL', debianPackage: undefined },
-  // Nothing but the manifests and the tests needs helm.
+  // Only for the generated manifests and the tests.
   helm: { command: 'helm', variable: 'HELM', debianPackage: undefined },
-  // Nothing but the tests of the console needs a browser.
+  // Only for the console's tests.
   chromium: { command: 'chromium', variable: 'CHROMIUM', debianPackage: 'chromium' },
 } as const satisfies Record<string, { command: string; variable: string; debianPackage: string | undefined }>;
 
@@ -18,7 +18,7 @@ export type ProgramName = keyof typeof programs;
 /** Absolute paths of programs that were found. */
 export type ProgramPaths = Partial<Record<ProgramName, string>>;
 
-/** What has to be at hand, given what already runs elsewhere. */
+/** The programs needed for the servers that are not provided. */
 export function programsNeeded(given: { kube: boolean; nats: boolean; redis: boolean }): ProgramName[] {
   const needed: ProgramName[] = [];
   if (!given.nats) needed.push('natsServer');
@@ -49,7 +49,7 @@ export const packagesOf = (missing: readonly ProgramName[], servers: readonly Se
   ...servers.flatMap(({ packages }) => packages),
 ];
 
-/** One list of everything that is missing and how to get it, for the person at the keyboard. */
+/** Lists everything that is missing, and how to install it. */
 export function describeMissing(missing: readonly ProgramName[], servers: readonly Servers[] = []): string {
   const commands = [...missing.map((name) => programs[name].command), ...servers.map(({ image }) => image)];
   const width = Math.max(...commands.map((command) => command.length));

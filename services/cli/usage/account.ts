@@ -1,7 +1,7 @@
 import type { Holding } from '../../../libs/usage/holdings.ts';
 import { type Meter, meters, overdueAtMs, sum, type UsageSample } from '../../../libs/usage/sample.ts';
 
-/** What was held for how long, from samples, and between them from what Kubernetes still has. Pure. */
+/** Resource usage over time, from samples. Gaps are estimated from the objects that still exist. Pure. */
 
 export const hourMs = 3_600_000;
 
@@ -17,10 +17,10 @@ export interface Row extends Period {
 }
 
 export interface Gap extends Period {
-  /** There are no samples, or they lack what was used of pods or of claims. */
+  /** What is missing: all samples, or the measured usage of pods or PVCs. */
   of: 'samples' | Meter;
   why?: string;
-  /** Of the rows that lack something. Without it, that may be any. */
+  /** The affected rows. If absent, any may be. */
   names?: string[] | undefined;
 }
 
@@ -36,7 +36,7 @@ export interface Wanted extends Period {
   nameOf(key: string): string | undefined;
 }
 
-/** `samples` come in the order of time. Each counts until the next, unless that is overdue. */
+/** `samples` are in time order. Each counts until the next, unless that is overdue. */
 export async function account(
   samples: AsyncIterable<UsageSample> | Iterable<UsageSample>,
   holdings: readonly Holding[],
@@ -67,7 +67,7 @@ export async function account(
     else gaps.push(gap);
   }
 
-  /** Counts the time up to then by this sample, and by the holdings what it knows nothing of. */
+  /** Accounts up to `untilMs` from the sample, and from the current objects for what it lacks. */
   function advance(untilMs: number, sample: UsageSample | undefined): void {
     const period = { fromMs: countedToMs, toMs: Math.min(untilMs, wanted.toMs) };
     if (period.toMs <= period.fromMs) return;
@@ -81,7 +81,7 @@ export async function account(
       return;
     }
     for (const of of meters) {
-      const { why, keys } = sample.lacks[of] ?? { why: 'made after the sample', keys: [] };
+      const { why, keys } = sample.lacks[of] ?? { why: 'created after the sample', keys: [] };
       const lacking = keys?.concat(unsampled.map(({ key }) => key));
       const names = lacking && [...new Set(lacking.flatMap((key) => wanted.nameOf(key) ?? []))].sort();
       if (names?.length !== 0) note({ ...period, of, why, names });

@@ -1,7 +1,7 @@
 import { type Measure, measures, meterOf } from '../../../libs/usage/sample.ts';
 import { type Account, type Gap, hourMs, type Row } from './account.ts';
 
-/** An account as cells and sentences. Pure. */
+/** A usage report as cells and sentences. Pure. */
 
 const timeOf = (atMs: number): string => `${new Date(atMs).toISOString().slice(0, 19)}Z`;
 
@@ -21,7 +21,7 @@ const gapColumns: [Gap['of'], string][] = [
   ['claims', 'claims_gap_hours'],
 ];
 
-/** For how long the row lacks that. Without samples nothing was measured either. */
+/** A period without samples has no measurements either. */
 function lackingMs(gaps: Gap[], { name, fromMs, toMs }: Row, what: Gap['of']): number {
   return gaps.reduce((all, gap) => {
     const sharedMs = Math.min(toMs, gap.toMs) - Math.max(fromMs, gap.fromMs);
@@ -31,7 +31,7 @@ function lackingMs(gaps: Gap[], { name, fromMs, toMs }: Row, what: Gap['of']): n
   }, 0);
 }
 
-/** The heading, and each row. What was used is empty where it was never measured. */
+/** The header and rows. Usage that was never measured is left empty. */
 export function cellsOf({ rows, gaps }: Account, by: string, digits: number): string[][] {
   const cells = rows.map((row) => {
     const lacking = new Map(gapColumns.map(([what]) => [what, lackingMs(gaps, row, what)]));
@@ -51,9 +51,10 @@ export function gapLine({ fromMs, toMs, of, why, names }: Gap): string {
   const more = names && names.length > 3 ? ` and ${names.length - 3} more` : '';
   const whose = names ? ` for all of ${names.slice(0, 3).join(', ')}${more}` : '';
   const what = {
-    samples: 'no samples. Counted is only what still exists, as it asks now, since it was made.',
-    pods: `used processor and memory were not measured${whose} (${why}).`,
-    claims: `used storage was not measured${whose} (${why}).`,
+    samples:
+      'no samples. Only existing objects are counted, with their current requests since their creation.',
+    pods: `CPU and memory usage was not measured${whose} (${why}).`,
+    claims: `storage usage was not measured${whose} (${why}).`,
   };
   return `Gap from ${timeOf(fromMs)} to ${timeOf(toMs)}: ${what[of]}`;
 }

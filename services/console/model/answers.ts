@@ -3,9 +3,9 @@ import type { Schema } from '../../../libs/kube/schema.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import type { Picture } from './picture.ts';
 
-/** What the server answers the page. */
+/** The responses of the console's API. */
 
-/** A cluster among those of all kubes. */
+/** Identifies a database cluster across Kubernetes clusters. */
 export interface Address {
   kube: string;
   key: string;
@@ -13,7 +13,6 @@ export interface Address {
 
 export const nameOf = ({ kube, key }: Address): string => `${kube}/${key}`;
 
-/** A backup that has a resource of its own. */
 export interface KeptBackup {
   name: string;
   state: string;
@@ -32,11 +31,11 @@ export interface ClustersLine {
   changed: Cluster[];
   /** By `nameOf`. */
   gone: string[];
-  /** Why what is shown may be old, or not all. */
+  /** Why the data may be stale or incomplete. */
   troubles: string[];
 }
 
-/** A line of `/api/records`. `isWhole` comes after all that was stored, and from then on as a sign of life. */
+/** A line of `/api/records`. `isWhole` follows the stored records, and is then repeated as a heartbeat. */
 export type RecordsLine = RecordingEntry | { isWhole: true };
 
 /** `/api/resource` */
@@ -45,18 +44,18 @@ export interface Editable {
   text: string;
   /** Of its spec, as in its CustomResourceDefinition. */
   schema: Schema;
-  /** Why the user cannot apply an edit; absent where they can. */
+  /** Why the user cannot apply edits. */
   readOnly?: string;
 }
 
 /** `/api/plan` */
 export interface Planned {
   foreseen: Foreseen;
-  /** Names this very plan: `/api/apply` does nothing where it is another one by then. */
+  /** Identifies the plan. `/api/apply` refuses if the plan has changed. */
   digest: string;
 }
 
-/** The answer with any status but 200. */
+/** The body of any response but 200. */
 export interface Refusal {
   code: string;
   message: string;

@@ -5,20 +5,19 @@ import { shown } from '../../../libs/inspect/timeline/text.ts';
 import { behindText } from '../../../libs/reconciler/lag.ts';
 import { type Member, pictureOf } from './picture.ts';
 
-/** One point in which a cluster differs between two moments. */
 export interface Contrast {
   what: string;
   before: string;
   after: string;
 }
 
-/** What a person would note who looked at a cluster twice. Pure. */
+/** The visible differences of a cluster between two moments. Pure. */
 export function compare(before: KnownCluster | undefined, after: KnownCluster | undefined): Contrast[] {
   const [one, other] = [pointsOf(before), pointsOf(after)];
   const points = [...new Set([...one.keys(), ...other.keys()])].map((what) => ({
     what,
-    before: one.get(what) ?? 'not there',
-    after: other.get(what) ?? 'not there',
+    before: one.get(what) ?? 'absent',
+    after: other.get(what) ?? 'absent',
   }));
   const edits = differences(before?.resource['spec'] ?? {}, after?.resource['spec'] ?? {}, ['spec']).map(
     ({ path, before, after }) => ({ what: path.join('.'), before: shown(before), after: shown(after) }),
@@ -32,7 +31,7 @@ function pointsOf(cluster: KnownCluster | undefined): Map<string, string> {
   return new Map([
     ['Status', need.word],
     ['Version', version],
-    ['Margin', margin ? marginText(margin) : 'not known'],
+    ['Margin', margin ? marginText(margin) : 'unknown'],
     ...members.map((member) => [member.name, memberWords(member)] as const),
     ...conditions.map(({ type, status }) => [type, status] as const),
   ]);
@@ -42,7 +41,7 @@ export const memberWords = ({ state, role, follows, lag, behind, restarts }: Mem
   [
     state,
     role,
-    follows && `follows ${follows}`,
+    follows && `replicates from ${follows}`,
     behind ? `behind by ${behindText(behind)}` : lag,
     restarts > 0 && `${restarts} ${restarts === 1 ? 'restart' : 'restarts'}`,
   ]

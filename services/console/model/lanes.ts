@@ -4,21 +4,21 @@ import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { hasHappened, isDeletion, isOfResource, momentAt, objectIn, type Past } from './past.ts';
 import { needOf, type Tone, tones } from './picture.ts';
 
-/** What stands on the lanes of the time line. Pure. */
+/** The marks on the timeline's lanes. Pure. */
 
-export const lanes = { status: 'Status', changes: 'Kubernetes', passes: 'Passes', steps: 'Steps' } as const;
+export const lanes = { status: 'Status', changes: 'Kubernetes', passes: 'Reconciles', steps: 'Steps' } as const;
 
 export interface Mark {
   lane: keyof typeof lanes;
   moment: number;
-  /** Of the steps of that pass, which one. */
+  /** The index of the step in its reconcile. */
   step?: number;
   timeMs: number;
-  /** Of a status: until when it held. */
+  /** When a status ended. */
   endMs?: number;
   tone: Tone;
   label: string;
-  /** How many it stands for, where they are too close to be told apart. It is the most notable of them. */
+  /** The number of marks merged into this one, which is the most significant of them. */
   count: number;
 }
 
@@ -27,10 +27,10 @@ export interface Span {
   untilMs: number;
 }
 
-/** A pass that began so long before a span may have steps in it, in milliseconds. */
+/** A reconcile that started this long before a span may have steps in it. */
 const passMs = 5000;
 
-/** The marks in a span of time, lane by lane. Those within `stepMs` after the first of them are one. */
+/** The marks in a span, by lane. Marks within `stepMs` are merged. */
 export function marksIn(past: Past, { fromMs, untilMs }: Span, stepMs: number): Mark[] {
   const found: Record<Mark['lane'], Mark[]> = { status: [], changes: [], passes: [], steps: [] };
   const last = momentAt(past, untilMs);
@@ -87,7 +87,7 @@ function passTone({ error, plan, approval, steps }: Decision): Tone {
   return steps.some(({ outcome }) => outcome === 'done') ? 'busy' : 'idle';
 }
 
-/** The statuses that the cluster had, one after the other; the last has no end. */
+/** The cluster's statuses in order. The last has no end. */
 export function statusesOf(past: Past): Mark[] {
   const marks: Mark[] = [];
   for (const [moment, record] of past.records.entries()) {
@@ -102,7 +102,7 @@ export function statusesOf(past: Past): Mark[] {
   return marks;
 }
 
-/** Those of a span. Statuses shorter than `stepMs` that follow each other are one: the worst of them. */
+/** Consecutive statuses shorter than `stepMs` are merged into the worst of them. */
 export function statusesIn(statuses: readonly Mark[], { fromMs, untilMs }: Span, stepMs: number): Mark[] {
   const marks: (Mark & { endMs: number })[] = [];
   for (const status of statuses) {

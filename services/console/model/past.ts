@@ -9,22 +9,22 @@ import type { Decision } from '../../../libs/reconciler/decision.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 
 /**
- * The records of one cluster in their order. A moment is the index of a record. Nothing is told of a record before somebody looks
- * at it, so that very many cost little. Pure.
+ * A cluster's ordered records. A moment is the index of a record. Records are interpreted lazily, so long histories are
+ * cheap. Pure.
  */
 export interface Past {
   key: string;
   records: readonly RecordingEntry[];
-  /** Of each record, in milliseconds since 1970. */
+  /** Each record's time, in Unix milliseconds. */
   timesMs: readonly number[];
 }
 
 export const emptyPast = (key: string): Past => ({ key, records: [], timesMs: [] });
 
-/** Records come late, and twice. Longer than this after its time, none is expected, in milliseconds. */
+/** Records can arrive late or twice, but no later than this. */
 const lateMs = 60_000;
 
-/** With more records. Only the end is put in order again, and those that are there already are left out. */
+/** Appends records. Sorts only the tail, and drops duplicates. */
 export function pastWith(past: Past, more: readonly RecordingEntry[]): Past {
   if (more.length === 0) return past;
   const timeOf = (entry: RecordingEntry) =>
@@ -51,21 +51,20 @@ export function momentAt({ timesMs }: Past, timeMs: number): number {
   return low - 1;
 }
 
-/** The object of an event. */
 export const objectIn = (entry: RecordingEntry | undefined): KubeObject | undefined =>
   entry && 'event' in entry ? (entry.event.event['data'] as KubeObject | undefined) : undefined;
 
 export const isDeletion = (entry: RecordingEntry): boolean =>
   'event' in entry && entry.event.event.type.endsWith('.deleted');
 
-/** What it is a record of: one object, or the passes. */
+/** An object's subject, or one shared by all reconciles. */
 const subjectOf = (entry: RecordingEntry): string => ('event' in entry ? entry.event.subject : 'passes');
 
-/** An event that was delivered again never happened. */
+/** A redelivered event is not a new change. */
 export const hasHappened = (entry: RecordingEntry): boolean =>
   !('event' in entry) || entry.event.event['redeliveryof'] === undefined;
 
-/** The last record of every object, and that of the last pass, up to a moment. */
+/** The latest record of every object, and the latest reconcile, up to a moment. */
 export function lastOfEach({ records }: Past, moment: number): RecordingEntry[] {
   const last = new Map<string, RecordingEntry>();
   for (const entry of records.slice(0, moment + 1)) if (hasHappened(entry)) last.set(subjectOf(entry), entry);
@@ -77,7 +76,7 @@ export function isOfResource(key: string, entry: RecordingEntry): boolean {
   const kind = plannerOf(key.slice(0, key.indexOf('/')))?.resource.kind;
   const object = objectIn(entry);
   if (!object || kind !== undefined) return object !== undefined && object.kind === kind;
-  // The kind of an engine from outside is not known here. But all else of a cluster has Quorate's labels.
+  // The page does not know the kinds of outside engines. But all other objects have Quorate's labels.
   return object.metadata.labels?.[labels.engine] === undefined && key.endsWith(`/${object.metadata.name}`);
 }
 
@@ -101,7 +100,7 @@ const told = new WeakMap<
   { before: RecordingEntry | undefined; entry: StoryEntry | undefined }
 >();
 
-/** A record as `quorate events` tells it: by what differs from the one of its subject before it. */
+/** A record as `quorate events` shows it: as a diff against the previous one of its subject. */
 export function storyAt({ records }: Past, moment: number): StoryEntry | undefined {
   const record = records[moment];
   if (!record) return undefined;
@@ -113,7 +112,7 @@ export function storyAt({ records }: Past, moment: number): StoryEntry | undefin
   const tell = createTeller();
   if (before) tell(before);
   const [entry] = tell(record);
-  // Records of its worker between the two are not missing: they were not asked for.
+  // The records between the two were skipped, not lost.
   if (entry?.type === 'pass') delete entry.missing;
   told.set(record, { before, entry });
   return entry;

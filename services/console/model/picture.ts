@@ -18,11 +18,11 @@ export interface Picture extends Pick<ClusterView, 'version' | 'lastPass'> {
 
 export type Member = MemberView & Tie;
 
-/** From what needs a person most to what needs nobody. */
+/** From most to least urgent. */
 export const tones = ['bad', 'warning', 'busy', 'idle', 'good'] as const;
 export type Tone = (typeof tones)[number];
 
-/** What a cluster needs most. */
+/** A cluster's most urgent state. */
 export interface Need {
   tone: Tone;
   word: string;
@@ -37,13 +37,16 @@ interface Status {
 
 const statusOf = (resource: KubeObject) => (resource['status'] ?? {}) as Status;
 
-/** Backups and restores have keys and passes too, but no members. An engine from outside has no planner here, and is a database. */
+/**
+ * Backups and Restores are reconciled too, but have no members. An outside engine has no planner here, and is a
+ * database.
+ */
 export function hasMembers(engine: string): boolean {
   const planner = plannerOf(engine);
   return planner === undefined || planner.roles !== undefined;
 }
 
-/** Without a planner it has no roles, ties or margin: the page has none of an engine from outside. */
+/** Roles, replication links and fault tolerance need the planner, which the page lacks for outside engines. */
 export function pictureOf(
   { engine, resource, pods, decision }: KnownCluster,
   planner: Planner | undefined = plannerOf(engine),
@@ -64,9 +67,8 @@ export function pictureOf(
   };
 }
 
-/** Where there is no cluster. */
 export const gonePicture: Picture = {
-  need: { tone: 'idle', word: 'Not there', message: 'there is no resource of this name' },
+  need: { tone: 'idle', word: 'Not found', message: 'there is no resource of this name' },
   version: '',
   members: [],
   margin: undefined,
@@ -92,24 +94,28 @@ export function needOf(resource: KubeObject): Need {
   );
   const isPaused = (resource['spec'] as { paused?: unknown } | undefined)?.paused === true;
   const needs: (Need | undefined | false)[] = [
-    !isNew && told('bad', 'Not serving', find('Available', 'False')),
+    !isNew && told('bad', 'Unavailable', find('Available', 'False')),
     blocked && { tone: 'bad', word: 'Blocked', message: blocked.evidence },
     holds('bad', 'Blocked'),
     holds('warning', 'Recovering'),
     holds('warning', 'Degraded'),
     told('warning', 'Backup at risk', unsafe),
-    isPaused && { tone: 'idle', word: 'Paused', message: 'Quorate leaves it as it is' },
+    isPaused && { tone: 'idle', word: 'Paused', message: 'reconciliation is paused' },
     told('busy', 'Creating', find('Available', 'False')),
     holds('busy', 'Upgrading'),
     holds('busy', 'Scaling'),
     told('good', 'Healthy', find('Available', 'True')),
   ];
   return (
-    needs.find((need) => !!need) ?? { tone: 'busy', word: 'Pending', message: 'no pass has told of it yet' }
+    needs.find((need) => !!need) ?? {
+      tone: 'busy',
+      word: 'Pending',
+      message: 'it has not been reconciled yet',
+    }
   );
 }
 
-/** Who needs a person more comes first; of those that need alike, who has fewer members to spare. */
+/** The most urgent first, then the lowest fault tolerance. */
 export function byNeed(one: Picture, other: Picture): number {
   const rank = ({ need }: Picture) => tones.indexOf(need.tone);
   const spare = ({ need, margin }: Picture) => (margin && need.tone !== 'good' ? spareOf(margin) : 0);

@@ -4,19 +4,18 @@ import { messageOf } from '../../../libs/errors/catalogue.ts';
 import type { Schema } from '../../../libs/kube/schema.ts';
 import { jsonOf, kubectlYaml } from '../../../libs/kube/yaml.ts';
 
-/** What the schema of a kind says about a text that is being written. Pure. */
+/** Validation and completion of a manifest in the editor. Pure. */
 
-/** Something wrong, and where it stands in the text. */
+/** An error and its position in the text. */
 export interface Problem {
   from: number;
   to: number;
   message: string;
 }
 
-/** What is known of a kind's spec. */
 export interface Kind {
   schema: Schema;
-  /** As workers check it. The page lacks that of an engine from outside: its wrong values are told by the plan. */
+  /** The workers' schema. Absent for outside engines, whose invalid values show in the plan. */
   spec: z.ZodType | undefined;
 }
 
@@ -24,17 +23,17 @@ const rootOf = ({ schema }: Kind): Schema => ({
   properties: { apiVersion: {}, kind: {}, metadata: {}, spec: schema },
 });
 
-/** What a worker would refuse, in its words, and the fields that the API would drop without one. */
+/** What a worker would reject, and the unknown fields that the API server would drop. */
 export function problemsIn(text: string, kind: Kind): Problem[] {
   const document = parseDocument(text, { ...kubectlYaml, prettyErrors: false });
   if (document.errors.length > 0)
     return document.errors.map(({ pos: [from, to], message }) => ({ from, to, message }));
-  if (!isMap(document.contents)) return [{ from: 0, to: text.length, message: 'This is no resource.' }];
+  if (!isMap(document.contents)) return [{ from: 0, to: text.length, message: 'This is not a resource.' }];
   let written: { spec?: unknown };
   try {
     written = jsonOf(document) as typeof written;
   } catch (error) {
-    // An alias that leads nowhere is found only now.
+    // An unresolved alias is only detected here.
     return [{ from: 0, to: text.length, message: messageOf(error) }];
   }
   const read = kind.spec?.safeParse(written.spec ?? {});
@@ -43,7 +42,7 @@ export function problemsIn(text: string, kind: Kind): Problem[] {
     const nodes = path.map((_, index) => document.getIn(path.slice(0, index + 1), true)).filter(isNode);
     if (nodes.length === path.length)
       return { ...placeOf(nodes.at(-1)), message: `${path.join('.')}: ${message}` };
-    // A field that is missing has no place: the name of the nearest that has one stands for it.
+    // A missing field is reported at its nearest parent.
     const around = nodes.at(-2) ?? document.contents;
     const name = isMap(around) && around.items.find(({ value }) => value === nodes.at(-1))?.key;
     const words = message.endsWith('received undefined') ? 'is missing' : message;
@@ -69,16 +68,13 @@ function unknownIn(node: unknown, schema: Schema, path: string[]): Problem[] {
 
 export interface Suggestion {
   label: string;
-  /** What is written. */
+  /** The text to insert. */
   apply: string;
   detail: string;
   info: string;
 }
 
-/**
- * What can follow a text: the fields of the place where it ends, or the values of its last field. It goes by indentation, since a
- * text that is being typed is seldom YAML.
- */
+/** The fields or values that can follow. It goes by indentation, because half-typed text is rarely valid YAML. */
 export function suggestionsAfter(text: string, kind: Kind): Suggestion[] {
   const lines = text.split('\n').map((line) => /^([ -]*)(?:([\w./-]+):)?(.*)$/.exec(line) ?? []);
   const [, indent = '', field] = lines.pop() ?? [];

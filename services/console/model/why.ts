@@ -8,9 +8,9 @@ import { parseKey } from '../../../libs/kube/key.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { isOfResource, lastOfEach, objectIn, type Past, storyAt } from './past.ts';
 
-/** What a click asks, answered by the code of `quorate why`. Pure. */
+/** Explains a clicked item with the code of `quorate why`. Pure. */
 
-/** Without `about`, it is about the record of the moment itself. */
+/** If absent, the moment's own record is explained. */
 export type About = { step: number } | { object: string } | { condition: string };
 
 export function why(past: Past, moment: number, about?: About): Answer {
@@ -38,14 +38,14 @@ function answerTo(past: Past, moment: number, about: About | undefined): Answer 
     }[step.outcome];
   const what = step
     ? `${step.step} ${outcome}${step.detail ? ` (${step.detail})` : ''}`
-    : `pass ${shortId(decision.id)} ran`;
+    : `reconcile ${shortId(decision.id)} ran`;
   const causes = [causeOf(historyAround(past, moment), decision, step && [step])];
   return { about: what, parts: [{ what, time: decision.time, causes }] };
 }
 
-/** So many records before a moment are searched for its causes. A chain that is longer leads on from its last link. */
+/** How many earlier records are searched for causes. A longer chain continues from its last link. */
 const reach = 3000;
-/** A pass is told at its beginning, and sees what is told after that. */
+/** A reconcile is ordered by its start, but may observe slightly later changes. */
 const reachAfter = 100;
 
 function historyAround(past: Past, moment: number, after = reachAfter): History {
@@ -59,7 +59,7 @@ const isOf = (object: string, entry: RecordingEntry): boolean => {
   return found?.metadata !== undefined && nameOf(found) === object;
 };
 
-/** Why the object that had this name at the moment was made, and why it went if it had. */
+/** Why the object with this name was created, and why it was deleted if it was. */
 function whyThere(past: Past, moment: number, object: string): Answer {
   const last = past.records.findLastIndex((entry, index) => index <= moment && isOf(object, entry));
   const { uid, deletionTimestamp } = objectIn(past.records[last])?.metadata ?? {};
@@ -89,7 +89,7 @@ function whyTurned(past: Past, moment: number, type: string): Answer {
   return whyCondition(historyAround(past, turn, 0), type);
 }
 
-/** Longer than this before a change was told of, no step has made it, in milliseconds. */
+/** A step that ran longer than this before a change did not cause it. */
 const effectDelayMs = 10_000;
 
 function whyChanged(past: Past, moment: number, change: Change): Answer {
@@ -122,11 +122,11 @@ function whyChanged(past: Past, moment: number, change: Change): Answer {
     differences,
     ...(by && { by }),
   };
-  const what = `${object} ${change.change === 'added' ? 'was made' : 'changed'}`;
+  const what = `${object} ${change.change === 'added' ? 'was created' : 'changed'}`;
   return { about: object, parts: [{ what, time, causes: [itself, ...(isOurs ? ours : [])] }] };
 }
 
-/** The moment that a link of a chain tells of; -1 where it is not kept. */
+/** -1 if the link's record has expired. */
 export function momentOf({ records }: Past, link: NonNullable<Branch['link']>): number {
   return records.findIndex((entry) =>
     'decision' in link

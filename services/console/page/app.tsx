@@ -155,7 +155,7 @@ function Views({ source }: { source: Source }) {
           {trouble}
         </Alert>
       ))}
-      {!all && error === undefined && <Waiting>Asking for the clusters</Waiting>}
+      {!all && error === undefined && <Waiting>Loading clusters</Waiting>}
       <Guard key={name}>
         {all &&
           (route ? (

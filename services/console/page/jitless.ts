@@ -1,4 +1,4 @@
 import { config } from 'zod';
 
-// Before any schema is made: the policy of the page forbids to compile text, and zod would try.
+// The page's Content Security Policy forbids the eval that zod would use. This must run before any schema is built.
 config({ jitless: true });

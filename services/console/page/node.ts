@@ -3,8 +3,8 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
 /**
- * In a browser this stands for `node:crypto`, `node:util` and `node:zlib`, as far as the code needs them that the page shares with
- * the command line. Where that code takes more of Node, the page cannot be built.
+ * Browser replacements for the parts of `node:crypto`, `node:util` and `node:zlib` that the shared code uses. Any other
+ * Node import fails the build.
  */
 
 export { dequal as isDeepStrictEqual } from 'dequal';

@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react';
 import { type Address, nameOf } from '../model/answers.ts';
 import { signIn } from './sources/server.ts';
 
-/** Where on the page one is. It stands in the address after `#`, so the browser's history and links work. */
+/** The route is in the URL fragment, so that browser history and links work. */
 
 export const views = ['now', 'then', 'next'] as const;
 export type View = (typeof views)[number];
@@ -14,7 +14,7 @@ export function goTo(address?: Address, view?: View): void {
   location.hash = linkTo(address, view);
 }
 
-/** Takes the token off the address that `quorate ui` prints, so that it is not passed on with a link. */
+/** Removes the token from the URL that `quorate ui` prints, so that shared links do not leak it. */
 function takeToken(): boolean {
   const token = /^#token=(.+)$/.exec(location.hash)?.[1];
   if (token === undefined) return false;

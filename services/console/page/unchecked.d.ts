@@ -1,3 +1,3 @@
-// Types lead from the planners to this library, which the page never runs. Beside those of a browser, its types refuse the keys of
-// Node. The project's own tsconfig.json checks its use.
+// The planners' types refer to this library, which the page never runs. Its types conflict with the DOM's. The root
+// tsconfig.json checks its use.
 declare module '@peculiar/x509';

@@ -16,29 +16,28 @@ import type { Fleet } from './fleet.ts';
 import type { Api, Asked } from './http.ts';
 import type { User, Users } from './users.ts';
 
-/** What the console has to answer from. */
 export interface Sources {
   fleet: Fleet;
   users: Users;
   /** `undefined` while there is none. */
   bus(): Bus | undefined;
-  /** How a user reaches the API of a kube; `undefined` where there is no such kube. */
+  /** How a user connects to a Kubernetes cluster. `undefined` for an unknown one. */
   reach(kube: string, user: User): ConnectOptions | undefined;
-  /** Where this process cannot reach the members of a kube: who foresees in its place. */
+  /** Runs forecasts remotely, if this process cannot reach the members. */
   foreseeThere?:
     | ((kube: string) => ((manifest: Manifest, signal: AbortSignal) => Promise<Foreseen>) | undefined)
     | undefined;
   mayApply: boolean;
 }
 
-/** How often what has changed is sent, in milliseconds. */
+/** The interval at which changes are sent. */
 const tickMs = 250;
-/** After so many ticks without news a line is sent all the same, or a proxy would end the stream. */
+/** A heartbeat after this many idle ticks keeps proxies from closing the stream. */
 const quietTicks = 40;
 
-const noRecords = 'NATS cannot be reached, so there are no records, and roles and margins may be old.';
+const noRecords = 'NATS is unreachable. History is unavailable, and roles and fault tolerance may be stale.';
 
-/** Each answer begins by asking who the user is, and what they may do. */
+/** Every request is authenticated and authorized first. */
 export function apiOf(sources: Sources): Api {
   return {
     streams: { clusters: (asked) => clusters(sources, asked), records: (asked) => records(sources, asked) },
@@ -49,7 +48,8 @@ export function apiOf(sources: Sources): Api {
           const schema = structuralSchemaOf(edited.engine.resource.spec);
           return { text: await resourceText(edited), schema, ...(readOnly && { readOnly }) };
         }),
-      // To look ahead is to ask the members, with their passwords. In another kube the console lends its own rights for that.
+      // A forecast queries the members with their passwords. In another Kubernetes cluster it uses the console's own
+      // credentials.
       plan: (asked) => editing(sources, asked, 'edit', (edited) => planEdit(edited, asked.text)),
       apply: (asked) =>
         editing(sources, asked, 'edit', async (edited, user) => {
@@ -63,19 +63,17 @@ export function apiOf(sources: Sources): Api {
 }
 
 async function whyReadOnly({ mayApply }: Sources, user: User, address: Address): Promise<string | undefined> {
-  if (!mayApply) return 'this console was started without the right to apply';
-  return (await user.may('edit', address))
-    ? undefined
-    : 'Kubernetes gives you no right to change this cluster';
+  if (!mayApply) return 'this console was started read-only';
+  return (await user.may('edit', address)) ? undefined : 'RBAC does not allow you to change this cluster';
 }
 
 async function allowed({ users }: Sources, asked: Asked, what: 'see' | 'edit') {
   const user = await users(asked.token);
   const key = parseKey(asked.key);
-  // Backups, presets and upgrades have keys too, but the console is of clusters.
+  // Backups, Presets and Upgrades have keys too, but the console shows only clusters.
   const engine = key && hasMembers(key.engine) ? engineOf(key.engine) : undefined;
   if (!key || !engine || !(await user.may('see', asked)) || !(await user.may(what, asked)))
-    throw new QuorateError('CONSOLE_REFUSED', `Kubernetes gives you no right to ${what} ${asked.key}`);
+    throw new QuorateError('CONSOLE_REFUSED', `RBAC does not allow you to ${what} ${asked.key}`);
   return { user, key, engine };
 }
 
@@ -83,13 +81,13 @@ async function* clusters(
   { fleet, users, bus }: Sources,
   { token, signal }: Asked,
 ): AsyncGenerator<ClustersLine> {
-  /** What the page has of each, and whether with its backups. */
+  /** What was last sent of each cluster, and whether it included backups. */
   let sent = new Map<string, readonly [Cluster, boolean]>();
   let sentTroubles: string | undefined;
   for (let quiet = 0; !signal.aborted; await wait(tickMs, signal)) {
     const user = await users(token);
     const visible: typeof sent = new Map();
-    // Rights are the same for all clusters of a kind in a namespace.
+    // Permissions are the same for all clusters of a kind in a namespace.
     const scopes = Map.groupBy(fleet.clusters(), ([name]) => name.slice(0, name.lastIndexOf('/')));
     const seen = [...scopes.values()].map(async (scope) => {
       const first = scope[0]?.[1];
@@ -116,9 +114,9 @@ async function* clusters(
   }
 }
 
-/** The clocks of NATS and of this machine may differ by so much, in milliseconds. The page leaves out what comes twice. */
+/** The tolerated clock skew against NATS. The page drops duplicates. */
 const overlapMs = 30_000;
-/** So many records wait for a reader. With more its stream is ended, and the page asks anew. */
+/** The buffer for a slow reader. Beyond it the stream is closed, and the page reconnects. */
 const mostWaiting = 5000;
 
 async function* records(sources: Sources, asked: Asked): AsyncGenerator<RecordsLine> {
@@ -133,7 +131,7 @@ async function* records(sources: Sources, asked: Asked): AsyncGenerator<RecordsL
   const stalled = new AbortController();
   const keep = (entry: RecordsLine) => {
     if (failure || fresh.push(entry) <= mostWaiting) return;
-    failure = new QuorateError('CONSOLE_REFUSED', 'the records are read more slowly than they come');
+    failure = new QuorateError('CONSOLE_REFUSED', 'the client reads records too slowly');
     fresh.length = 0;
     stalled.abort();
   };
@@ -159,7 +157,7 @@ async function editing<Result>(
 ): Promise<Result> {
   const { user, key, engine } = await allowed(sources, asked, what);
   const reach = sources.reach(asked.kube, user);
-  if (!reach) throw new QuorateError('KUBE_REFUSED', `there is no kube ${asked.kube}`);
+  if (!reach) throw new QuorateError('KUBE_REFUSED', `there is no Kubernetes cluster ${asked.kube}`);
   const [kube, dryKube] = [
     connectKube({ ...reach, fieldManager, isStrict: true }),
     connectKube({ ...reach, dryRun: true, isStrict: true }),

@@ -20,14 +20,17 @@ const embedScripts = (paths: string[]): Plugin => ({
   },
 });
 
-/** Bundles the page into one file of HTML, whose policy lets it run nothing else and ask nobody but its own server. `sources`: the files that it follows from. */
+/**
+ * Bundles the page into one HTML file. Its Content Security Policy allows no other script and no other server.
+ * `sources` are its input files.
+ */
 export async function buildPage(): Promise<{ html: string; sources: string[] }> {
   const node = join(folder, 'node.ts');
   const scripts = globSync('libs/{members/scripts,engines/*/pod}/*.{sh,py}', { cwd: repository }).sort();
   const { outputFiles, metafile } = await build({
     absWorkingDir: folder,
     metafile: true,
-    // The same with the project's tsconfig.json, and in Docker without.
+    // Gives the same output in Docker, which has no tsconfig.json.
     tsconfigRaw: {},
     entryPoints: [join(folder, 'main.tsx')],
     bundle: true,

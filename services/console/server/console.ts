@@ -13,18 +13,21 @@ import { kubernetesUsers, owner } from './users.ts';
 
 export interface ConsoleOptions extends Pick<Sources, 'mayApply' | 'foreseeThere'> {
   place: Place;
-  /** Where the Secrets are that register more kubes. */
+  /** The namespace of the Secrets that register other Kubernetes clusters. */
   kubesNamespace: string | undefined;
-  /** That of its one user, on this machine. Without it, it listens for everybody, and each brings a token of Kubernetes. */
+  /**
+   * The token of the single local user. Without it, the console listens on all interfaces and requires Kubernetes
+   * tokens.
+   */
   token: string | undefined;
   port: number;
-  /** Told the port, once the page can be opened. */
+  /** Called once the page can be opened. */
   listening(port: number): void;
   log: Log;
   signal: AbortSignal;
 }
 
-/** Runs the console until the signal is aborted. Throws where the clusters at home cannot be listed, or the port cannot be had. */
+/** Runs until the signal is aborted. Throws if the local clusters cannot be listed, or the port cannot be bound. */
 export async function runConsole(options: ConsoleOptions): Promise<void> {
   const { place, kubesNamespace, token, port, log } = options;
   const { kube: id, kubeconfigPath, namespaces, natsUrl } = place;
@@ -49,7 +52,7 @@ export async function runConsole(options: ConsoleOptions): Promise<void> {
       return kubeconfig !== undefined && present.has(kube) ? { id: kube, kubeconfig } : undefined;
     },
   });
-  // What Kubernetes knows is shown while NATS is away, too.
+  // Kubernetes state is also shown while NATS is down.
   const reachBus = async () => {
     if (natsUrl === undefined) return;
     const access = { ...natsAccess(readConfig(natsSettings)), url: natsUrl };

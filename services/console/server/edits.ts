@@ -16,7 +16,7 @@ import { withoutSecrets } from '../../../libs/reconciler/quoted-secrets.ts';
 import { redact, unredact } from '../../../libs/reconciler/secrets.ts';
 import type { Planned } from '../model/answers.ts';
 
-/** Edits of a resource whose secrets the page never has: it gets tokens, and the secrets are put back here. */
+/** The page never receives secrets. It gets placeholders, and the secrets are substituted back here. */
 
 /** One cluster, and how a user reaches it. */
 export interface Editing {
@@ -28,7 +28,7 @@ export interface Editing {
 
 const digestKey = randomBytes(32).toString('hex');
 
-/** What a person writes of the resource, as YAML. */
+/** The user-editable part of the resource, as YAML. */
 export async function resourceText(editing: Editing): Promise<string> {
   const present = redact(await presentOf(editing), digestKey);
   const {
@@ -71,7 +71,10 @@ export function applyEdit(editing: Editing, text: string, digest: string): Promi
 const digestOf = (foreseen: Foreseen): string =>
   createHmac('sha256', digestKey).update(forecastLines(foreseen, plain).join('\n')).digest('hex');
 
-/** A secret is known by its place. Of a change that is only in its path, so all that changes in a list of variables is hidden. */
+/**
+ * Secrets are recognized by position, which a change has only in its path. So every change in a list of variables is
+ * hidden.
+ */
 function hiddenChange({ path, field, before, after }: Foreseen['changes'][number]): object {
   const isOfVariable = path.some((name) => /^env$|Env$/.test(name));
   if (!isOfVariable) return { path, field, ...redact({ before, after }, digestKey) };
@@ -90,15 +93,15 @@ async function withEdit<Result>(
     manifests: [written, ...more],
     others,
   } = parseManifests(text, 'the edit', key.namespace, [engine]);
-  // Rights were asked for this cluster alone.
+  // Only this cluster was authorized.
   if (!written || more.length + others.length > 0 || formatKey(written.key) !== formatKey(key))
-    throw new QuorateError('MANIFEST_INVALID', `the edit must be of ${formatKey(key)}, and of nothing else`);
+    throw new QuorateError('MANIFEST_INVALID', `the edit must contain only ${formatKey(key)}`);
   const present = await presentOf(editing);
   const object = unredact(written.object, present, digestKey);
   if (/\(secret [0-9a-f]{4}-[0-9a-f]{16}\)/.test(JSON.stringify(object)))
     throw new QuorateError(
       'MANIFEST_INVALID',
-      'it has a token that stands for no secret in that place; load the resource again',
+      'a secret placeholder is unknown or was moved; reload the resource',
     );
   const hide = (words: string) => withoutSecrets(words, present, [key.namespace, key.name]);
   try {

@@ -15,19 +15,19 @@ import type { Log } from '../../../libs/service/log.ts';
 import { type Cluster, type KeptBackup, nameOf } from '../model/answers.ts';
 import { hasMembers, pictureOf } from '../model/picture.ts';
 
-/** All clusters of all kubes as they are now, followed once for all who look. */
+/** The current state of all clusters, watched once for all users. */
 export interface Fleet {
-  /** Follows one kube until the signal is aborted. Throws where its clusters cannot be listed at the start. */
+  /** Watches one Kubernetes cluster until the signal is aborted. Throws if the first list fails. */
   follow(kube: WatchableKube, log: Log, signal: AbortSignal): Promise<void>;
   /** By `nameOf`. A cluster that has not changed is the same object as before. */
   clusters(): ReadonlyMap<string, Cluster>;
-  /** By kube, why its clusters are not known, or may be old. */
+  /** By Kubernetes cluster, why its data is missing or stale. */
   troubles(): ReadonlyMap<string, string>;
 }
 
 const shown = engines.filter(({ name, resource }) => hasMembers(name) || resource === backupResource);
 
-/** How often an API is asked whether it is still there, in milliseconds: a watch that is cut off only falls silent. */
+/** The interval of the API server's health check. A broken watch only goes silent. */
 const askEveryMs = 10_000;
 
 export function createFleet(natsUrl: string | undefined): Fleet {
@@ -79,9 +79,9 @@ export function createFleet(natsUrl: string | undefined): Fleet {
     },
     async follow(kube, log, signal) {
       const { id } = kube;
-      const note = (trouble: string) => troubles.set(id, `The API of the kube ${id} ${trouble}`);
-      note('is being asked for its clusters.');
-      // A watch is of one namespace or of all, and tells all that there is of it.
+      const note = (trouble: string) => troubles.set(id, `The API server of ${id} ${trouble}`);
+      note('is being queried.');
+      // A watch covers one namespace or all.
       const scopes = (kube.namespaces ?? [undefined]).map((namespace) => ({
         namespace,
         state: createClusterState(shown),
@@ -89,8 +89,8 @@ export function createFleet(natsUrl: string | undefined): Fleet {
       const ask = () =>
         kube.answers(signal).then(
           (isTaken) =>
-            isTaken ? troubles.delete(id) : note('refuses the credentials, so what is shown may be old.'),
-          () => signal.aborted || note('does not answer, so what is shown may be old.'),
+            isTaken ? troubles.delete(id) : note('rejects the credentials, so the data may be stale.'),
+          () => signal.aborted || note('does not respond, so the data may be stale.'),
         );
       let timer: NodeJS.Timeout | undefined;
       try {
@@ -133,7 +133,7 @@ export function createFleet(natsUrl: string | undefined): Fleet {
 const versionOf = ({ resource, pods, decision }: KnownCluster, backups: KubeObject[]): string =>
   [decision?.id, ...[resource, ...pods, ...backups].map(({ metadata }) => metadata.resourceVersion)].join();
 
-/** Of which cluster a backup is: `<kind>/<namespace>/<name>`. */
+/** A backup's source cluster: `<kind>/<namespace>/<name>`. */
 function originOf({ metadata, spec }: KubeObject): string {
   const { kind, name } = (spec as { cluster?: { kind?: string; name?: string } } | undefined)?.cluster ?? {};
   return `${kind}/${metadata.namespace}/${name}`;

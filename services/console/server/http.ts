@@ -9,8 +9,8 @@ import type { Log } from '../../../libs/service/log.ts';
 import type { Refusal } from '../model/answers.ts';
 
 /**
- * The console's HTTP. `/` is the page, which holds no data. All else is a POST of JSON with a bearer token, and there are no
- * cookies: so no other site can ask in the name of a user.
+ * `/` serves the page, which holds no data. Everything else is a JSON POST with a bearer token. There are no cookies,
+ * so there is no CSRF.
  */
 
 const question = z.object({
@@ -20,22 +20,22 @@ const question = z.object({
   digest: z.string().default(''),
 });
 
-/** The signal is aborted when the answer is complete, or nobody waits for it any more. */
+/** The signal is aborted when the response is complete, or the client has disconnected. */
 export type Asked = z.infer<typeof question> & { token: string; signal: AbortSignal };
 
 /** By the name after `/api/`. */
 export interface Api {
   questions: Record<string, (asked: Asked) => Promise<object>>;
-  /** Answered by a line of JSON for each value, as they come. */
+  /** Each value is streamed as a line of JSON. */
   streams: Record<string, (asked: Asked) => AsyncIterable<object>>;
 }
 
 export interface HttpOptions {
   page: string;
-  /** `undefined` where there is only the page, for recordings. */
+  /** `undefined` if only the page is served, for recordings. */
   api: Api | undefined;
   port: number;
-  /** It listens for this machine alone, and answers to no other name: a site could lead its own name here. */
+  /** Listens on loopback and rejects other Host headers, against DNS rebinding. */
   isLocal: boolean;
   log: Log;
   signal: AbortSignal;
@@ -45,7 +45,7 @@ const mostBodyBytes = 256 * 1024;
 
 const always = {
   'cache-control': 'no-store',
-  // The page itself says the rest, so that it holds for a file too.
+  // The rest of the policy is in the page, so that it also applies to an exported file.
   'content-security-policy': "frame-ancestors 'none'",
   'cross-origin-opener-policy': 'same-origin',
   'cross-origin-resource-policy': 'same-origin',
@@ -53,7 +53,7 @@ const always = {
   'x-content-type-options': 'nosniff',
 };
 
-/** Listens until the signal is aborted, and returns the port. Throws CONFIG_INVALID where that cannot be had. */
+/** Listens until the signal is aborted, and returns the port. Throws CONFIG_INVALID if it cannot bind. */
 export async function serveConsole(options: HttpOptions): Promise<number> {
   const { page, port, isLocal, log, signal } = options;
   const packed = isLocal ? Buffer.from(page) : gzipSync(page);
@@ -64,7 +64,7 @@ export async function serveConsole(options: HttpOptions): Promise<number> {
     answer({ ...options, signal: ended.signal }, packed, request, response).catch((error) => {
       if (ended.signal.aborted) return;
       if (!(error instanceof QuorateError))
-        log.error({ reason: messageOf(error) }, 'the console could not answer');
+        log.error({ reason: messageOf(error) }, 'a console request failed');
       refuse(response, error);
     });
   });
@@ -86,8 +86,8 @@ async function answer(
   const { method, url = '', headers } = request;
   const { host = '', origin, authorization = '' } = headers;
   if (isLocal && !/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host))
-    throw new QuorateError('CONSOLE_REFUSED', 'it answers to 127.0.0.1 and localhost alone');
-  // Records shrink to a small part of their size, which a phone is glad of.
+    throw new QuorateError('CONSOLE_REFUSED', 'the host must be 127.0.0.1 or localhost');
+  // Records compress well, which matters on slow links.
   const isPacked = !isLocal && /\bgzip\b/.test(String(headers['accept-encoding']));
   if (method === 'GET' && url.split('?')[0] === '/') {
     response.writeHead(200, {
@@ -101,7 +101,7 @@ async function answer(
   const [ask, stream] = [named(api?.questions), named(api?.streams)];
   if (method !== 'POST' || !(ask || stream)) return void response.writeHead(404).end();
   if (origin !== undefined && URL.parse(origin)?.host !== host)
-    throw new QuorateError('CONSOLE_REFUSED', 'another site asks');
+    throw new QuorateError('CONSOLE_REFUSED', 'cross-site request');
   const token = /^Bearer ([\x21-\x7e]+)$/.exec(authorization)?.[1];
   if (token === undefined) throw new QuorateError('CONSOLE_UNKNOWN_USER', 'there is no token');
   const asked = { ...(await questionOf(request)), token, signal };
@@ -135,7 +135,7 @@ async function sendLines(
       packer?.pipe(response);
     }
     if (!out.write(`${JSON.stringify(line)}\n`)) await once(out, 'drain', { signal });
-    // Lines that come together are packed together.
+    // Batches lines for compression.
     if (packer && !isFlushDue) setTimeout(flush, 20);
     isFlushDue = true;
   }
@@ -152,13 +152,13 @@ async function questionOf(request: IncomingMessage): Promise<z.infer<typeof ques
     return question.parse(JSON.parse(body));
   } catch {
     // The parser would quote it.
-    throw new QuorateError('CONSOLE_REFUSED', 'the request is none that the page makes');
+    throw new QuorateError('CONSOLE_REFUSED', 'the request is malformed');
   }
 }
 
 const statuses: Record<string, number> = { CONSOLE_UNKNOWN_USER: 401, CONSOLE_REFUSED: 403 };
 
-/** A stream that has begun is only cut: the page asks again, and is told why then. */
+/** A started stream can only be closed. The page retries, and gets the error then. */
 function refuse(response: ServerResponse, error: unknown): void {
   if (response.headersSent) return void response.destroy();
   const known = error instanceof QuorateError ? error : undefined;

@@ -2,13 +2,13 @@ import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSyn
 import { dirname, join } from 'node:path';
 import { cacheFolder } from '../../../libs/service/cache.ts';
 
-/** Where the image has the page. A checkout has none. */
+/** The prebuilt page in the image. A checkout has none. */
 const built = join(import.meta.dirname, '../page.html');
 
 const stateOf = (sources: string[]): string =>
   sources.map((path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs).join();
 
-/** The page: one file of HTML with all that it needs. In a checkout it is built when one of its sources has changed. */
+/** In a checkout, the page is rebuilt when a source has changed. */
 export async function readPage(): Promise<string> {
   if (existsSync(built)) return readFileSync(built, 'utf8');
   const cached = join(cacheFolder('console'), 'page.json');
@@ -24,7 +24,7 @@ export async function readPage(): Promise<string> {
   return html;
 }
 
-/** The page with a recording in it, which it shows when it is opened. */
+/** Embeds a recording, which the page opens on load. */
 export const withRecording = (page: string, recording: Buffer): string =>
   page.replace(
     '<body>',

@@ -7,30 +7,30 @@ import { backupResource } from '../../../libs/members/backup/backup-resource.ts'
 import { createTurns, type InTurn } from '../../../libs/service/turns.ts';
 import type { Address } from '../model/answers.ts';
 
-/** Who asks. The console has no rights of its own to give: it asks Kubernetes what this user may do. */
+/** The console grants no permissions itself. It asks Kubernetes what this user may do. */
 export interface User {
-  /** Their own for Kubernetes; `undefined` where they are who started the console, and its credentials are theirs. */
+  /** The user's Kubernetes token. `undefined` for the local user, who shares the console's credentials. */
   token: string | undefined;
   may(what: 'see' | 'see backups' | 'edit', address: Address): Promise<boolean>;
-  /** Whether they may hear that there is such a kube, and how it is. */
+  /** Whether the user may see that this Kubernetes cluster exists, and its state. */
   mayKnow(kube: string): Promise<boolean>;
 }
 
-/** The user who has a token. Throws CONSOLE_UNKNOWN_USER, and what asking Kubernetes throws. */
+/** Authenticates a token. Throws CONSOLE_UNKNOWN_USER, or the API server's error. */
 export type Users = (token: string) => Promise<User>;
 
-/** A right that was taken away, or a token, counts for at most so long, in milliseconds. */
+/** A revoked token or permission stays cached for at most this long. */
 const knownForMs = 10_000;
-/** Beyond so many answers, those that count no more are thrown away. */
+/** Beyond this cache size, expired entries are evicted. */
 const mostAnswers = 1000;
-/** So many questions of one user are under way at once, and so many connections are theirs. */
+/** The limit on concurrent access reviews, and on connections, per user. */
 const mostReviews = 8;
-/** The connections of a user who has asked nothing for so long are closed, in milliseconds. */
+/** An idle user's connections are closed after this time. */
 const idleMs = 30_000;
 
 const digestOf = (token: string): Buffer => createHash('sha256').update(token).digest();
 
-/** One user: who started the console, and was told this token. */
+/** The single user who started the console. */
 export function owner(secret: string, home: WatchableKube): Users {
   const inTurn = createTurns(mostReviews);
   const user = userOf(undefined, home.id, (right) => inTurn(() => home.may(right)), false);
@@ -40,7 +40,7 @@ export function owner(secret: string, home: WatchableKube): Users {
   };
 }
 
-/** Everybody whose token the Kubernetes API takes. `connect` reaches that API as them. */
+/** Any user whose token the API server accepts. `connect` uses that token. */
 export function kubernetesUsers(homeId: string, connect: (token: string) => WatchableKube): Users {
   const known = remembered<User>();
   const connections = new Map<string, { kube: WatchableKube; inTurn: InTurn; idle: NodeJS.Timeout }>();
@@ -65,18 +65,18 @@ export function kubernetesUsers(homeId: string, connect: (token: string) => Watc
     } catch (error) {
       if (!(error instanceof QuorateError && error.fields['status'] === 401)) throw error;
       await close(token);
-      throw new QuorateError('CONSOLE_UNKNOWN_USER', 'Kubernetes does not take the token');
+      throw new QuorateError('CONSOLE_UNKNOWN_USER', 'Kubernetes rejects the token');
     }
   };
   return (token) =>
     known(digestOf(token).toString('hex'), async () => {
-      // Any question shows whether the token is taken.
+      // Any access review validates the token.
       await review(token, { verb: 'list', group: '', resource: 'pods' });
       return userOf(token, homeId, (right) => review(token, right), true);
     });
 }
 
-/** `isGuest`: the credentials of other kubes are the console's, and not the user's own. */
+/** `isGuest`: other Kubernetes clusters are reached with the console's credentials, not the user's. */
 function userOf(
   token: string | undefined,
   homeId: string,
@@ -85,9 +85,9 @@ function userOf(
 ): User {
   const known = remembered<boolean>();
   const has = (right: Right) => known(Object.values(right).join('/'), () => review(right));
-  // Most who may see much may see all, and then one question does for a thousand clusters.
+  // Try the cluster-wide permission first: one review then covers all namespaces.
   const hasIn = async (namespace: string, right: Right) => (await has(right)) || has({ ...right, namespace });
-  // A token is never shown to another API than its own. So a right at home stands for those elsewhere.
+  // A token is never sent to another API server. A permission in the home cluster stands in for the others.
   const hasElsewhere = async (verb: string, name: string) =>
     !isGuest || has({ verb, group: 'quorate.io', resource: 'kubes', name });
   return {
@@ -110,7 +110,7 @@ function userOf(
   };
 }
 
-/** Answers that are worked out once in a while. One that fails is not kept. */
+/** A cache with expiry. Failures are not cached. */
 function remembered<Value>(): (name: string, work: () => Promise<Value>) => Promise<Value> {
   const answers = new Map<string, { value: Promise<Value>; untilMs: number }>();
   return (name, work) => {

@@ -8,34 +8,40 @@ import { ToneIcon } from './tone.tsx';
 
 type Condition = Picture['conditions'][number];
 
-/** What a condition means where it holds, and where it does not. Where nothing stands, that is no news. */
+/** The headline of each condition by status. A status without one is not shown. */
 const meanings: Record<string, Partial<Record<Condition['status'], [Tone, string]>>> = {
-  Available: { True: ['good', 'Clients are served'], False: ['bad', 'Clients are not served'] },
+  Available: { True: ['good', 'Available to clients'], False: ['bad', 'Unavailable to clients'] },
   // It says the same as Available.
   Ready: {},
-  Blocked: { True: ['bad', 'Quorate does not go on'] },
-  Recovering: { True: ['warning', 'It is recovering'] },
-  Degraded: { True: ['warning', 'Something hinders it'] },
-  Scaling: { True: ['busy', 'Members come or go'] },
-  Upgrading: { True: ['busy', 'It is being upgraded'] },
+  Blocked: { True: ['bad', 'Reconciliation is blocked'] },
+  Recovering: { True: ['warning', 'Recovery in progress'] },
+  Degraded: { True: ['warning', 'The cluster is degraded'] },
+  Scaling: { True: ['busy', 'Scaling in progress'] },
+  Upgrading: { True: ['busy', 'Upgrade in progress'] },
   SpecApplied: {
-    True: ['good', 'It runs as its spec says'],
-    False: ['busy', 'Not all of its spec is applied'],
+    True: ['good', 'The spec is applied'],
+    False: ['busy', 'The spec is not fully applied'],
   },
   BackedUp: {
     True: ['good', 'The last backup is complete'],
-    False: ['warning', 'It is not backed up as asked'],
+    False: ['warning', 'A backup is missing or failed'],
   },
-  BackedUpContinuously: { True: ['good', 'Its log is kept'], False: ['warning', 'Its log is not kept'] },
-  RestoreProven: { True: ['good', 'A restore was proven'], False: ['warning', 'No restore is proven'] },
+  BackedUpContinuously: {
+    True: ['good', 'PITR is possible'],
+    False: ['warning', 'PITR is not possible up to now'],
+  },
+  RestoreProven: {
+    True: ['good', 'The last restore drill passed'],
+    False: ['warning', 'No passed restore drill'],
+  },
 };
 
 function meaningOf({ type, status }: Condition): [Tone, string] | undefined {
-  if (status === 'Unknown') return ['warning', `Nobody knows whether it is ${type}`];
+  if (status === 'Unknown') return ['warning', `${type} is unknown`];
   return type in meanings ? meanings[type]?.[status] : status === 'True' ? ['idle', type] : undefined;
 }
 
-/** Conditions in words; each can be asked why. */
+/** Clicking a condition explains it. */
 export function Conditions({
   conditions,
   ask,
@@ -80,7 +86,6 @@ export function Conditions({
   );
 }
 
-/** Which rule holds Quorate back, what it saw, and what a person can do. */
 export function BlockedNote({ blocked: { rule, evidence, action } }: { blocked: Blocked }) {
   return (
     <Alert className="bad" icon={<OctagonAlert size={18} />} title={`Blocked: ${rule}`} role="note">

@@ -15,13 +15,12 @@ const colours = HighlightStyle.define([
 ]);
 
 interface EditorProps {
-  /** The text that it begins with. */
   initial: string;
   kind: Kind;
   changed(text: string): void;
 }
 
-/** YAML with what the schema of its kind knows: fields and values to choose, and what is wrong. Tab leaves it, as any field. */
+/** A YAML editor with completion and validation from the schema. Tab moves the focus, as in any field. */
 export function Editor({ initial, kind, changed }: EditorProps) {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -21,7 +21,7 @@ export function Failure({ error }: { error: unknown }) {
   );
 }
 
-/** A recording may hold anything. What cannot be drawn of it is said so, and the rest of the page goes on. */
+/** A recording may hold anything. A rendering error must not take down the rest of the page. */
 export class Guard extends Component<{ children: ReactNode }, { error?: unknown }> {
   override state: { error?: unknown } = {};
   static getDerivedStateFromError = (error: unknown) => ({ error });

@@ -13,7 +13,7 @@ const ends = {
   unfinished: { tone: 'warning', word: 'Left unfinished' },
 } as const;
 
-/** What `quorate plan` tells: where it ends, and each step with what serves meanwhile. */
+/** The output of `quorate plan`: the result, and the available members during each step. */
 export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { foreseen: Foreseen }) {
   const { steps, end, reason, message, marginAtEnd } = forecast;
   const narrowest = narrowestOf(forecast);
@@ -25,7 +25,7 @@ export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { 
             {path.join('.')} <del>{shown(before)}</del> → <ins>{shown(after)}</ins>
           </code>
         ))}
-        {changes.length === 0 && <Quiet>The edit changes nothing of the spec.</Quiet>}
+        {changes.length === 0 && <Quiet>The edit does not change the spec.</Quiet>}
       </Group>
       {notes.map((note) => (
         <Alert key={note} className="warning" py="xs" role="note">
@@ -42,7 +42,9 @@ export function Forecast({ foreseen: { changes, notes, forecast, blocked } }: { 
       {blocked && <BlockedNote blocked={blocked} />}
       {narrowest && (
         <Group justify="space-between" gap="xs">
-          <NeedBadge need={{ tone: 'warning', word: `Narrowest at step ${steps.indexOf(narrowest) + 1}` }} />
+          <NeedBadge
+            need={{ tone: 'warning', word: `Lowest fault tolerance at step ${steps.indexOf(narrowest) + 1}` }}
+          />
           <MarginMeter margin={narrowest.margin} />
         </Group>
       )}

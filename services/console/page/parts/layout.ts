@@ -1,8 +1,8 @@
 import type { Member } from '../../model/picture.ts';
 
-/** Where the members of a cluster stand in its picture, in pixels. Pure. */
+/** The positions of members in the topology diagram, in pixels. Pure. */
 
-/** A phone has room for two groups side by side. How far a member is behind takes another line. */
+/** A phone fits two groups side by side. Replication lag needs another line. */
 export const cardOf = (members: readonly Member[], width: number) => ({
   width: width < 400 ? 140 : 168,
   height: members.some(({ behind }) => behind) ? 88 : 70,
@@ -10,7 +10,7 @@ export const cardOf = (members: readonly Member[], width: number) => ({
 type Card = ReturnType<typeof cardOf>;
 
 const gap = 14;
-/** Between one that is followed and those that follow, for the arrows. */
+/** The gap between a primary and its replicas, for the arrows. */
 const drop = 44;
 const indent = 40;
 const frame = { side: 8, top: 32 };
@@ -25,11 +25,11 @@ interface Box {
 export interface Layout {
   height: number;
   frames: (Box & { group: string })[];
-  /** `isListed`: it stands in a column under whom it follows, so its arrow comes from the side. */
+  /** `isListed`: it is in a column below its source, so its arrow comes from the side. */
   places: { member: Member; x: number; y: number; isListed: boolean }[];
 }
 
-/** Groups side by side as far as there is room, each row of them in the middle. */
+/** Groups are placed side by side in centred rows. */
 export function layOut(members: readonly Member[], width: number): Layout {
   const card = cardOf(members, width);
   const groups = [...Map.groupBy(members, ({ group }) => group ?? '')].sort(([one], [other]) =>
@@ -68,7 +68,7 @@ export function layOut(members: readonly Member[], width: number): Layout {
   return layout;
 }
 
-/** Who is followed stands above the others: these in a row, or in a column where that is too wide. Equals stand in a grid. */
+/** The primary is above its replicas, which form a row, or a column if that is too wide. Peers form a grid. */
 function placesIn(members: readonly Member[], width: number, card: Card): Layout['places'] {
   const columns = Math.max(1, Math.floor((width + gap) / (card.width + gap)));
   const [across, down] = [card.width + gap, card.height + gap];

@@ -30,7 +30,7 @@ function MemberCard({ data: { member, isFollowed, ask } }: NodeProps<MemberNode>
     >
       <span className="name">
         <ToneIcon tone={tone} size={15} />
-        {/* Of a long name the end tells which member it is. */}
+        {/* The end of a long name identifies the member. */}
         <span>
           <bdi>{name}</bdi>
         </span>
@@ -53,7 +53,7 @@ const nodeTypes = {
   frame: ({ data }: NodeProps<GroupNode>) => <div className="frame label">{data.group}</div>,
 };
 
-/** It is a picture on a page that scrolls, and no canvas. */
+/** The page scrolls, so the diagram neither pans nor zooms. */
 const still = {
   nodesDraggable: false,
   nodesConnectable: false,
@@ -72,12 +72,12 @@ const still = {
   zoomActivationKeyCode: null,
 };
 
-/** The members in their groups. An arrow is the way of the data: from who is followed to who follows. */
+/** Arrows point in the direction of replication. */
 export function Members({ members, ask }: { members: readonly Member[]; ask(object: string): void }) {
   const { ref, width } = useElementSize();
   const { height, frames, places } = layOut(members, width);
   const card = cardOf(members, width);
-  // Said and not measured, or arrows would be gone for a moment whenever something changes.
+  // Fixed sizes, because measuring would make the arrows flicker on every change.
   const handles = [
     { id: 'top', type: 'target', position: Position.Top, x: card.width / 2, y: -3 },
     { id: 'side', type: 'target', position: Position.Left, x: -3, y: card.height / 2 },
@@ -116,7 +116,7 @@ export function Members({ members, ask }: { members: readonly Member[]; ask(obje
           targetHandle: handle,
           type: 'smoothstep',
           pathOptions: { offset: 10, borderRadius: 8 },
-          ariaLabel: `${name} follows ${follows}`,
+          ariaLabel: `${name} replicates from ${follows}`,
           markerEnd: { type: MarkerType.ArrowClosed, color: colour, width: 14, height: 14 },
           style: { stroke: colour, strokeWidth: 1.5, ...(isLate && { strokeDasharray: '4 4' }) },
         },

@@ -1,6 +1,6 @@
 import type { Paint } from '../../../../libs/inspect/text/paint.ts';
 
-/** The command line's texts, with their colours: `paint` marks them by characters that no text has, and `Painted` draws that. */
+/** The CLI's coloured text. `paint` marks colours with private-use characters, and `Painted` renders them. */
 
 export const paint: Paint = (colour, text) => `\ue000${colour}\ue001${text}\ue000`;
 

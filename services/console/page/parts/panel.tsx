@@ -1,7 +1,6 @@
 import { Group, Loader, Paper, Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 
-/** A part of a view, with its name. */
 export function Panel({
   title,
   aside,

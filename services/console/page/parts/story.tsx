@@ -5,7 +5,7 @@ import { type Past, storyAt } from '../../model/past.ts';
 import { Painted, paint } from './painted.tsx';
 import { Quiet } from './panel.tsx';
 
-/** So many records that tell nothing are passed over at most. */
+/** The maximum number of insignificant records to skip. */
 const reach = 200;
 
 const factsAt = (past: Past, moment: number): string[] => {
@@ -13,7 +13,7 @@ const factsAt = (past: Past, moment: number): string[] => {
   return told ? factsIn(told, paint) : [];
 };
 
-/** The next moments, forwards or backwards, of which `quorate events` has something to say. */
+/** The next or previous moments that `quorate events` would print. */
 export function notableMoments(past: Past, from: number, direction: 1 | -1, most: number): number[] {
   const found: number[] = [];
   for (let far = 1; far <= reach && found.length < most; far++)
@@ -24,13 +24,13 @@ export function notableMoments(past: Past, from: number, direction: 1 | -1, most
 interface StoryProps {
   past: Past;
   moment: number;
-  /** How many are told before the moment, and after it. */
+  /** How many entries are shown before and after the moment. */
   around: [number, number];
   isMarked: boolean;
   go(moment: number): void;
 }
 
-/** What `quorate events` tells around a moment. */
+/** The output of `quorate events` around a moment. */
 export function Story({ past, moment, around: [before, after], isMarked, go }: StoryProps) {
   const moments = useMemo(
     () => [

@@ -12,11 +12,11 @@ interface TimelineProps {
   /** The moment that it is compared with. */
   pinned: number | undefined;
   go(moment: number, step?: number): void;
-  /** What stands beside the buttons that zoom. */
+  /** Shown beside the zoom buttons. */
   children: ReactNode;
 }
 
-/** Marks that are closer than this are one, in pixels. */
+/** Marks closer than this many pixels are merged. */
 const slotWidth = 22;
 const letterWidth = 6.6;
 
@@ -51,11 +51,11 @@ function wholeSpan({ timesMs }: Past): Span {
   return { fromMs: firstMs - lengthMs * 0.04, untilMs: firstMs + lengthMs * 1.14 };
 }
 
-/** The lanes. The library is given only what can be told apart in the span that is shown, however many records there are. */
+/** The library gets only the marks that are distinguishable at the current zoom. */
 export function Timeline({ past, moment, pinned, go, children }: TimelineProps) {
   const element = useRef<HTMLDivElement>(null);
   const marks = useRef<Mark[]>([]);
-  /** Until a person zooms or drags, it shows all that there is, also what comes. */
+  /** The view fits all records, including new ones, until the user zooms or drags. */
   const showsAll = useRef(true);
   const [line, setLine] = useState<vis.Timeline>();
   const [shown, setShown] = useState<Span & { width: number }>();
@@ -93,7 +93,7 @@ export function Timeline({ past, moment, pinned, go, children }: TimelineProps) 
       if (byUser) showsAll.current = false;
     });
     made.on('timechange', ({ id, time }) => id === 'cursor' && goToTime(time));
-    // The end of a drag is told as a click, too.
+    // The end of a drag also fires a click.
     let downX = 0;
     made.on('mouseDown', ({ pageX }) => {
       downX = pageX;
@@ -171,7 +171,7 @@ export function Timeline({ past, moment, pinned, go, children }: TimelineProps) 
   );
 }
 
-/** A mark has its words where there is room for them before the next one. */
+/** A mark is labelled if the label fits before the next mark. */
 function itemOf(
   mark: Mark,
   id: number,
@@ -184,7 +184,7 @@ function itemOf(
   const room =
     (Math.min(roomEndMs, untilMs) - Math.max(timeMs, fromMs)) / pixelMs - (endMs === undefined ? 22 : 8);
   const [whole, short] = count > 1 ? [`${label} +${count - 1}`, `${count}`] : [label, ''];
-  // As an element, since the library would take a text for HTML.
+  // The library would interpret a string as HTML.
   const content = document.createElement('span');
   content.textContent = [whole, short].find(({ length }) => length * letterWidth < room) ?? '';
   content.title = whole;

@@ -4,7 +4,7 @@ import type { Margin } from '../../../../libs/reconciler/contract.ts';
 import { spareOf } from '../../../../libs/reconciler/forecast.ts';
 import type { Member, Need, Tone } from '../../model/picture.ts';
 
-/** How things stand, at a glance. Colour never says it alone. */
+/** Every tone has an icon, so that colour is never the only signal. */
 
 const icons = {
   bad: OctagonAlert,
@@ -29,7 +29,7 @@ export const NeedBadge = ({ need: { tone, word } }: { need: Pick<Need, 'tone' | 
 /** More members than this are not drawn one by one. */
 const mostPips = 9;
 
-/** A pip for each member that counts: full where it serves. Beside them, how many more may be lost. */
+/** A pip per counted member, filled if it is available, and how many more may be lost. */
 export function MarginMeter({
   margin,
   members = [],
@@ -39,7 +39,7 @@ export function MarginMeter({
 }) {
   if (!margin) return null;
   const spare = spareOf(margin);
-  // Where each group must serve by itself, it is the margin of the one that has least.
+  // If every group must be available, this is the weakest group.
   const isOfGroup = margin.of < members.length && members.some(({ group }) => group !== undefined);
   const pips = Array.from({ length: margin.of > mostPips ? 0 : margin.of }, (_, number) => number);
   return (
@@ -52,7 +52,7 @@ export function MarginMeter({
           <i key={number} data-away={number >= margin.serving || undefined} />
         ))}
       </span>
-      {marginText({ ...margin, away: [] }).replace(' serve', isOfGroup ? ' in a group serve' : ' serve')}
+      {marginText({ ...margin, away: [] }).replace(' available', isOfGroup ? ' available in a group' : ' available')}
     </span>
   );
 }

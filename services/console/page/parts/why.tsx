@@ -13,13 +13,13 @@ interface WhyProps {
   go(moment: number): void;
 }
 
-/** The chain that `quorate why` tells, the latest link first. Each link leads to its own moment. */
+/** The chain of `quorate why`, latest first. Each link jumps to its moment. */
 export function Why({ past, moment, about, go }: WhyProps) {
   const parts = useMemo(
     () => why(past, moment, about).parts.map(({ uid: _, ...part }) => partBranch(part, paint)),
     [past, moment, about],
   );
-  if (parts.length === 0) return <Quiet>Nothing that is kept tells of this.</Quiet>;
+  if (parts.length === 0) return <Quiet>No retained record explains this.</Quiet>;
   const follow = (link: NonNullable<Branch['link']>) => {
     const found = momentOf(past, link);
     if (found >= 0) go(found);
@@ -53,7 +53,7 @@ export function Why({ past, moment, about, go }: WhyProps) {
   ));
 }
 
-/** A tree as a list, each link with the words about it: a phone has no room for a level each. */
+/** Flattens the tree, because a phone is too narrow for indentation. */
 const linksOf = (branch: Branch): Branch[] => [
   { ...branch, children: branch.children.filter(({ link }) => !link) },
   ...branch.children.filter(({ link }) => link).flatMap(linksOf),

@@ -5,11 +5,11 @@ import { type Address, type Cluster, nameOf } from '../../model/answers.ts';
 import { emptyPast, type Past, pastWith } from '../../model/past.ts';
 import type { Source } from './source.ts';
 
-/** What a source tells, as the state of a view. */
+/** React state that follows a source. */
 
 const retryMs = 1500;
 
-/** Runs `follow` again after each error that may pass. Returns what ends it. */
+/** Retries `follow` after transient errors. Returns a function that stops it. */
 function keepFollowing(
   follow: (signal: AbortSignal) => Promise<void>,
   failed: (error: unknown, isFinal: boolean) => void,
@@ -56,9 +56,9 @@ export function useClusters(source: Source): Clusters {
 }
 
 export interface Records {
-  /** `undefined` until all that is stored has come. */
+  /** `undefined` until all stored records have arrived. */
   past?: Past;
-  /** How many have come until then. */
+  /** The number received so far. */
   count: number;
   error?: unknown;
 }

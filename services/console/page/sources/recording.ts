@@ -12,10 +12,10 @@ import { clusterAt, emptyPast, type Past, pastWith } from '../../model/past.ts';
 import { gonePicture, hasMembers, pictureOf } from '../../model/picture.ts';
 import type { Source } from './source.ts';
 
-/** Put in when the page is built. */
+/** Defined at build time. */
 declare const QUORATE_VERSION: string;
 
-/** A recording, read in the browser alone. Throws RECORDING_REFUSED. */
+/** Reads a recording entirely in the browser. Throws RECORDING_REFUSED. */
 export async function openRecording(file: File): Promise<{ source: Source; addresses: Address[] }> {
   const { header, decisions, events } = await decode(file);
   const entries: RecordingEntry[] = [
@@ -46,7 +46,7 @@ async function decode(file: File): Promise<Recording> {
   const unpacked = await new Response(file.stream().pipeThrough(new DecompressionStream('gzip')))
     .bytes()
     .catch(() => undefined);
-  // The slow way says what is wrong with a file. And a page that came by plain HTTP is given no SHA-256.
+  // The slow path explains a bad file. A page served over plain HTTP also has no native SHA-256.
   if (unpacked?.at(-1) !== lineEnd || !isSecureContext)
     return decodeRecording(new Uint8Array(await file.arrayBuffer()));
   const digesting = crypto.subtle.digest(
@@ -63,7 +63,7 @@ async function decode(file: File): Promise<Recording> {
 
 const lineEnd = 0x0a;
 
-/** The recording that `quorate ui --from` has put into the page, if it has. */
+/** The recording embedded by `quorate ui --from`, if any. */
 export function ownRecording(): File | undefined {
   const text = document.getElementById('recording')?.textContent;
   return text
@@ -71,7 +71,7 @@ export function ownRecording(): File | undefined {
     : undefined;
 }
 
-/** Has the browser save the records of a cluster, as `quorate events --export` writes them. */
+/** Downloads a cluster's records in the format of `quorate events --export`. */
 export async function saveRecording({ kube, key }: Address, { records, timesMs }: Past): Promise<void> {
   const now = new Date().toISOString();
   const keptSince = timesMs[0] === undefined ? null : new Date(timesMs[0]).toISOString();

@@ -2,16 +2,16 @@ import { QuorateError } from '../../../../libs/errors/catalogue.ts';
 import type { Address, ClustersLine, Editable, Planned, RecordsLine, Refusal } from '../../model/answers.ts';
 import type { Source } from './source.ts';
 
-/** The server that the page came from. All throws a QuorateError with what it has said. */
+/** The client of the console's API. Errors are rethrown as QuorateError. */
 
 const tokenName = 'quorate-token';
 
-/** It stays with this tab, and is sent to nobody unasked as a cookie would be. */
+/** Unlike a cookie, session storage stays in this tab and is never sent automatically. */
 export const signIn = (token: string): void => sessionStorage.setItem(tokenName, token);
 
 async function post(name: string, body: object, signal: AbortSignal | null): Promise<Response> {
   const token = sessionStorage.getItem(tokenName);
-  // Without a token of its own, a proxy before the console may add one.
+  // Without a token, a proxy in front of the console may add one.
   const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
   const response = await fetch(`api/${name}`, {
     method: 'POST',
@@ -33,13 +33,12 @@ async function post(name: string, body: object, signal: AbortSignal | null): Pro
   throw Object.assign(error, { message });
 }
 
-const lost = (cause?: unknown) =>
-  new QuorateError('CONSOLE_UNREACHABLE', 'what is shown may be old', {}, cause);
+const lost = (cause?: unknown) => new QuorateError('CONSOLE_UNREACHABLE', 'the data may be stale', {}, cause);
 
-/** The server says something every ten seconds. One that has not for so long is lost, in milliseconds. */
+/** The server sends a heartbeat every ten seconds. A longer silence means a lost connection. */
 const silenceMs = 30_000;
 
-/** The lines of a stream, as many at once as have come. */
+/** Yields the lines of a stream in batches. */
 async function* lines<Line>(name: string, body: object, signal: AbortSignal): AsyncGenerator<Line[]> {
   const response = await post(name, body, signal);
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();

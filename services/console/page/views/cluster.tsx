@@ -19,11 +19,11 @@ interface ClusterProps {
   source: Source;
   address: Address;
   view: View;
-  /** `undefined` where there is none any more: its records may still be there. */
+  /** `undefined` for a deleted cluster, which may still have records. */
   cluster: Cluster | undefined;
 }
 
-/** One cluster: what is, what happened, and what would be. */
+/** One cluster: its state, history and edit preview. */
 export function ClusterView({ source, address, view, cluster }: ClusterProps) {
   const { past, count, error } = useRecords(source, address);
   const [cursor, setCursor] = useState<Cursor>();
@@ -95,7 +95,7 @@ export function ClusterView({ source, address, view, cluster }: ClusterProps) {
           {past && error !== undefined && <div className="above">{unread}</div>}
           {past ? <ThenView {...{ past, cursor, setCursor, isLive }} /> : unread}
         </Tabs.Panel>
-        {/* An edit stays while its author looks at the other views. */}
+        {/* Stays mounted, so that an edit survives a switch of views. */}
         {isLive && <NextPanel address={address} isShown={view === 'next'} />}
       </Tabs>
     </>

@@ -12,12 +12,12 @@ const pageSize = 50;
 const toneWords: Record<Tone, string> = {
   bad: 'need you',
   warning: 'at risk',
-  busy: 'under way',
-  idle: 'at a halt',
+  busy: 'in progress',
+  idle: 'idle',
   good: 'healthy',
 };
 
-/** All clusters of all kubes, those first that need a person most. */
+/** All clusters, the most urgent first. */
 export function FleetView({ clusters }: { clusters: ReadonlyMap<string, Cluster> }) {
   const [search, setSearch] = useState('');
   const [tone, setTone] = useState<Tone>();
@@ -51,7 +51,7 @@ export function FleetView({ clusters }: { clusters: ReadonlyMap<string, Cluster>
           ref={field}
           type="search"
           aria-label="Find a cluster"
-          placeholder="Name, namespace, engine or kube"
+          placeholder="Name, namespace, engine or Kubernetes cluster"
           w={{ base: '100%', xs: 320 }}
           leftSection={<Search size={16} />}
           rightSection={
@@ -89,7 +89,7 @@ export function FleetView({ clusters }: { clusters: ReadonlyMap<string, Cluster>
         ))}
         {found.length === 0 && (
           <Text c="dimmed" ta="center" p="xl">
-            {sorted.length > 0 ? 'No cluster fits.' : 'There is no cluster that you may see.'}
+            {sorted.length > 0 ? 'No cluster matches.' : 'There is no cluster that you may see.'}
           </Text>
         )}
       </Paper>

@@ -11,10 +11,10 @@ import { ToneIcon } from '../parts/tone.tsx';
 import { goTo } from '../route.ts';
 import { apply, plan, readResource } from '../sources/server.ts';
 
-/** After the last key, so long passes before the members are asked, in milliseconds. */
+/** The debounce delay before a forecast. */
 const pauseMs = 500;
 
-/** What would be: the resource in an editor, and beside it what the edit would do. */
+/** The resource in an editor, beside the forecast of the edit. */
 export function NextView({ address }: { address: Address }) {
   const [round, setRound] = useState(0);
   return <Edit key={round} kube={address.kube} cluster={address.key} again={() => setRound(round + 1)} />;
@@ -52,8 +52,8 @@ function Edit({ kube, cluster, again }: { kube: string; cluster: string; again()
       <Panel title="What it would do">
         {text === undefined || text === editable.text ? (
           <Quiet>
-            Edit the resource, and each step that would follow stands here. Ctrl-Space offers the fields of
-            its schema. Nothing is changed until you apply it.
+            Edit the resource to preview its steps here. Ctrl-Space completes fields. Nothing is changed until
+            you apply it.
           </Quiet>
         ) : problems.length > 0 ? (
           <Stack gap="xs" role="alert">
@@ -108,11 +108,11 @@ function Plan({
       <Stack align="start">
         <Failure error={error} />
         <Button variant="default" onClick={() => setState({})}>
-          Look ahead again
+          Refresh the preview
         </Button>
       </Stack>
     );
-  if (!planned) return <Waiting>Asking the members, and looking ahead</Waiting>;
+  if (!planned) return <Waiting>Querying the members and simulating the edit</Waiting>;
   const { foreseen, digest } = planned;
   const isBlocked = foreseen.forecast.end === 'blocked';
   const write = () => {
@@ -129,7 +129,7 @@ function Plan({
     );
   };
   const refusal =
-    readOnly ?? (isBlocked ? 'a blocked plan is left to "quorate apply --allow-blocked"' : undefined);
+    readOnly ?? (isBlocked ? 'to apply a blocked plan, use "quorate apply --allow-blocked"' : undefined);
   return (
     <Stack>
       <Forecast foreseen={foreseen} />
@@ -151,8 +151,8 @@ function Plan({
         withCloseButton={false}
       >
         <Text size="sm">
-          It is written to <b>{address.key}</b> in the kube <b>{address.kube}</b>. If the plan is another one
-          by then, nothing is written.
+          It is written to <b>{address.key}</b> in the Kubernetes cluster <b>{address.kube}</b>. If the plan
+          has changed by then, nothing is written.
         </Text>
         <Group justify="end" mt="md" gap="sm">
           <Button variant="default" onClick={() => setStage(undefined)}>

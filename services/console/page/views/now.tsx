@@ -16,14 +16,13 @@ interface NowProps {
   picture: Picture;
   backups: readonly KeptBackup[];
   past: Past | undefined;
-  /** What stands for the records while there are none. */
+  /** The placeholder while there are no records. */
   unread: ReactNode;
   lookBack(moment: number): void;
 }
 
 const mostBackups = 5;
 
-/** A cluster as it is. */
 export function NowView({ picture, backups, past, unread, lookBack }: NowProps) {
   const [about, setAbout] = useState<About>();
   const { members, margin, conditions, blocked } = picture;
@@ -45,7 +44,7 @@ export function NowView({ picture, backups, past, unread, lookBack }: NowProps) 
             <Members members={members} ask={(object) => setAbout({ object })} />
             {places.length > 0 && <Quiet>{places.join(' · ')}</Quiet>}
           </Panel>
-          <Panel title="Lately" className="last">
+          <Panel title="Recent events" className="last">
             {past ? (
               <Story past={past} moment={last} around={[6, 0]} isMarked={false} go={lookBack} />
             ) : (
@@ -67,7 +66,7 @@ export function NowView({ picture, backups, past, unread, lookBack }: NowProps) 
               <Quiet>
                 {ofBackups.length + backups.length === 0
                   ? 'No backup is known.'
-                  : 'No restore was proven. The field backup.drill asks for that.'}
+                  : 'No restore drill has run. Set backup.drill to schedule one.'}
               </Quiet>
             )}
             {backups.length > 0 && (

@@ -16,7 +16,7 @@ import { Timeline } from '../parts/timeline.tsx';
 import { MarginMeter, NeedBadge } from '../parts/tone.tsx';
 import { Why } from '../parts/why.tsx';
 
-/** A moment by its record, since records that come late shift the numbers of others. And what of it is asked about. */
+/** The selected moment and item. It refers to the record, because late records shift the indexes. */
 export interface Cursor {
   id: string;
   timeMs: number;
@@ -39,19 +39,19 @@ const timeAt = ({ timesMs }: Past, moment: number): string =>
 
 interface ThenProps {
   past: Past;
-  /** `undefined`: it stays at the end, also when more comes. */
+  /** `undefined` follows the newest record. */
   cursor: Cursor | undefined;
   setCursor(cursor: Cursor | undefined): void;
   isLive: boolean;
 }
 
-/** What happened: the time line, the cluster as it was at a moment of it, and why. */
+/** The timeline, the cluster at the selected moment, and the causes. */
 export function ThenView({ past, cursor, setCursor, isLive }: ThenProps) {
   const [pin, setPin] = useState<Cursor>();
   const last = past.records.length - 1;
   const moment = useMemo(() => (cursor ? momentOf(past, cursor) : last), [past, cursor, last]);
   const pinned = useMemo(() => pin && momentOf(past, pin), [past, pin]);
-  // The picture keeps up with a hand that drags; the chain may come a little later.
+  // The diagram follows a drag immediately. The chain of causes may lag.
   const asked = useDeferredValue(
     useMemo(() => ({ past, moment, about: cursor?.about }), [past, moment, cursor]),
   );
@@ -79,7 +79,7 @@ export function ThenView({ past, cursor, setCursor, isLive }: ThenProps) {
   );
   return (
     <Stack>
-      <Paper component="section" aria-label="Time line" withBorder className="clipped">
+      <Paper component="section" aria-label="Timeline" withBorder className="clipped">
         <Timeline
           past={past}
           moment={moment}
@@ -177,7 +177,7 @@ function Moment({
   title: string;
   past: Past;
   moment: number;
-  /** Without its conditions, where these are compared below. */
+  /** Omits the conditions, which are compared below. */
   isBrief?: true;
   ask(about: About): void;
 }) {
@@ -221,7 +221,7 @@ function Differences({ past, earlier, later }: { past: Past; earlier: number; la
       {body.length > 0 ? (
         <Table fz="sm" horizontalSpacing={6} data={{ head: ['', 'Before', 'After'], body }} />
       ) : (
-        <Quiet>{earlier === later ? 'Choose another moment on the time line.' : 'Nothing differs.'}</Quiet>
+        <Quiet>{earlier === later ? 'Choose another moment on the timeline.' : 'Nothing differs.'}</Quiet>
       )}
     </Panel>
   );

@@ -3,7 +3,7 @@ import { FileUp } from 'lucide-react';
 import { useState } from 'react';
 import { signIn } from '../sources/server.ts';
 
-/** Where there is no server, and no recording yet. */
+/** Shown if there is neither a server nor a recording. */
 export function Welcome({ open }: { open(file: File | null): void }) {
   return (
     <Stack className="welcome" align="center" ta="center" gap="sm">
@@ -51,8 +51,8 @@ export function SignIn({ reason }: { reason: string }) {
             autoComplete="off"
           />
           <Text size="sm" c="dimmed">
-            In Kubernetes this is a token of yours, and you see what it may see. On your own machine it is in
-            the address that <Code>quorate ui</Code> has printed.
+            In Kubernetes, enter your token: its RBAC permissions decide what you see. On your own machine,
+            the token is in the URL that <Code>quorate ui</Code> has printed.
           </Text>
           <Button type="submit">Sign in</Button>
         </Stack>
