@@ -64,7 +64,7 @@ for (const resource of definitions) {
   );
 }
 
-/** Without its definition Kubernetes would delete every cluster of the kind, so Helm leaves it in place. */
+/** Deleting a CRD deletes every cluster of its kind, so Helm must keep it. */
 function kept(crd: KubeObject): KubeObject {
   const { name, ...metadata } = crd.metadata;
   return {
@@ -107,7 +107,7 @@ async function manifests(): Promise<string> {
   const namespace = {
     apiVersion: 'v1',
     kind: 'Namespace',
-    // All containers are `restricted` but the one that makes the volume of NATS its own.
+    // Only the container that chowns the NATS volume is not `restricted`.
     metadata: { name, labels: { 'pod-security.kubernetes.io/enforce': 'baseline' } },
   };
   const rendered = execFileSync(helm, ['template', name, join(repository, chart), '--namespace', name], {

@@ -2,7 +2,7 @@ import { stringify } from 'yaml';
 import { z } from 'zod';
 import { values } from './values.ts';
 
-/** What is written of the chart's values: for Helm, for whoever sets them, and for whoever looks one up. Pure. */
+/** Renders the chart's values as JSON schema, values.yaml and Markdown. Pure. */
 
 /** The part of a JSON schema that is read here. */
 interface Node {
@@ -19,7 +19,7 @@ const schema = z.toJSONSchema(values, {
   io: 'input',
   reused: 'inline',
   override: ({ jsonSchema }) => {
-    // The largest whole number that JavaScript can tell from the next is no limit of ours.
+    // zod adds this bound to every integer.
     if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
   },
 }) as Node;
@@ -69,7 +69,6 @@ function wrap(text: string, width: number): string[] {
   return lines;
 }
 
-/** A table of all values for the documentation. */
 export function valuesMarkdown(): string {
   const rows = rowsOf(schema, values.parse({}), '');
   return [

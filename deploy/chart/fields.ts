@@ -1,17 +1,17 @@
 import { z } from 'zod';
 
-/** What the values of the chart are made of. */
+/** Building blocks of the chart's values. */
 
 export const group = <Shape extends z.ZodRawShape>(description: string, shape: Shape) =>
   z
     .strictObject(shape)
-    // Helm merges what is given with the defaults, so an empty group is one with all its defaults.
+    // Helm merges values with the defaults, so an empty group gets all its defaults.
     .prefault({} as never)
     .describe(description);
 
 export const text = (description: string) => z.string().default('').describe(description);
 
-/** Credentials in a URL would be in everybody's sight; they belong into a Secret. */
+/** Credentials belong in a Secret, not in a URL. */
 export const url = (pattern: RegExp, description: string) =>
   z.string().regex(pattern).default('').describe(description);
 

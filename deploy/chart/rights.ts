@@ -4,7 +4,10 @@ import { backupResource } from '../../libs/members/backup/backup-resource.ts';
 import { restoreResource } from '../../libs/members/backup/restore-resource.ts';
 import type { Engine } from '../../libs/reconciler/contract.ts';
 
-/** What each service may do to the objects of all engines, as templates of the chart. What else it may stands in its own template. */
+/**
+ * The RBAC rules that follow from the list of engines, as chart templates. Each service's other rules are in its own
+ * template.
+ */
 
 interface Rule {
   apiGroup: string;
@@ -14,7 +17,7 @@ interface Rule {
   why?: string;
 }
 
-/** By API group, in the order of the first of each. */
+/** Groups by API group, in order of first appearance. */
 function grouped(types: { group: string; plural: string }[]): [group: string, plurals: string[]][] {
   const groups = [...new Set(types.map(({ group }) => group))];
   return groups.map((group) => [
@@ -48,7 +51,7 @@ const textOf = ({ apiGroup, resources, verbs, resourceNames, why }: Rule): strin
 /** The kind of each engine in the value `engines`. */
 const outside = [{ group: '{{ .group }}', plural: '{{ .plural }}' }];
 
-/** What the services may do to these, by the name of the template. */
+/** The rules for those kinds, by template name. */
 const outsideRules: Record<string, Rule[]> = {
   'watcher.engineRules': rulesFor(outside, ['list', 'watch']),
   'watcher.definitionRules': [
@@ -91,7 +94,7 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         resources: ['customresourcedefinitions'],
         verbs: ['get'],
         resourceNames: kinds.map(({ plural, group }) => `${plural}.${group}`),
-        why: 'To see at the start that its kinds are installed, in a version that says all it needs.',
+        why: 'To check at startup that the CRDs are installed and current.',
       },
     ]),
     template('worker.engineRules', [
@@ -100,53 +103,48 @@ export function rightsTemplates(engines: readonly Engine[]): string {
         ['get', 'list', 'patch'],
       ),
       ...rulesFor([presetResource], ['get', 'list']),
-      ...rulesFor(
-        made,
-        ['create'],
-        '',
-        'Clusters that begin with a backup, and what clusters ask for by a schedule.',
-      ),
+      ...rulesFor(made, ['create'], '', 'To create restored clusters, scheduled Backups and drills.'),
       {
         apiGroup: 'quorate.io',
         resources: ['backups', 'restores'],
         verbs: ['delete'],
-        why: 'Of backups whose files were deleted by their age, and of drills that are over.',
+        why: 'To delete expired Backups and finished drills.',
       },
       ...rulesFor(
         ...([kinds, ['update'], '/finalizers'] as [typeof kinds, string[], string]),
-        "Where the API server checks who may block an owner's deletion, as on OpenShift.",
+        'For the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift.',
       ),
-      // To apply what is not there yet takes the right to create it as well.
+      // Server-side apply of a new object also needs `create`.
       ...rulesFor(owned, ['create', 'delete', 'get', 'list', 'patch']),
       {
         apiGroup: '',
         resources: ['pods/resize'],
         verbs: ['patch'],
-        why: 'To give a running member other resources, from Kubernetes 1.33 on.',
+        why: 'To resize a pod in place, from Kubernetes 1.33 on.',
       },
       {
         apiGroup: '',
         resources: ['secrets'],
         verbs: ['create', 'get', 'patch'],
-        why: 'For the passwords of clusters, and to tell applications how to connect. Their names are not known before, and none is listed or watched.',
+        why: 'For passwords and binding Secrets. Their names are not known in advance. Secrets are never listed or watched.',
       },
       {
         apiGroup: '',
         resources: ['configmaps'],
         verbs: ['get'],
-        why: 'For settings that a cluster keeps in a ConfigMap, to bring a change to its members.',
+        why: 'To apply settings that a cluster keeps in a ConfigMap.',
       },
       {
         apiGroup: 'cert-manager.io',
         resources: ['certificates'],
         verbs: ['create', 'delete', 'get', 'patch'],
-        why: 'For clusters whose certificates an issuer of cert-manager makes.',
+        why: 'For clusters whose certificates cert-manager issues.',
       },
       {
         apiGroup: 'cert-manager.io',
         resources: ['certificaterequests'],
         verbs: ['get'],
-        why: 'To tell why an issuer makes none.',
+        why: 'To report why an issuer has not issued a certificate.',
       },
     ]),
     template('console.engineRules', rulesFor([...shown, resourceTypes.pod], ['list', 'watch'])),

@@ -10,9 +10,8 @@ const repository = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 export const services = ['watcher', 'worker', 'observer'];
 
 const programs = [...services, 'operator', 'backup', 'cli', 'console'];
-/** What of the project the services and the command line consist of. */
 const sources = ['package.json', 'LICENSE', 'libs', ...programs.map((name) => `services/${name}`)];
-/** What lies among it for tests alone, or for the machines of those who try Quorate out. */
+/** Test support and local tooling, which the image omits. */
 const notOurs =
   /^services\/(cli\/(bin|processes|toolchain)|console\/page)(\/|$)|\/(testing|sandbox)(\/|$)|\.test\.ts$/;
 /** Files of packages that no program reads: declarations, maps, documentation. */
@@ -31,7 +30,7 @@ export function installApp(root: string): void {
   installPage(repository, app);
   installPackages(app);
   compile(root);
-  // Whoever builds it may keep files to himself; the user of the image is another.
+  // The builder's umask may hide files from the image's user.
   execFileSync('chmod', ['-R', 'a+rX,go-w', app]);
   const commandLine = join(root, 'usr/local/bin/quorate');
   cpSync(join(import.meta.dirname, 'quorate.cjs'), commandLine);
@@ -52,9 +51,7 @@ function installPackages(app: string): void {
   }
 }
 
-/**
- * Starts every program once, which shows that nothing is missing, and leaves what Node compiled for the next start.
- */
+/** Starts every program once, to check that nothing is missing and to fill the compile cache. */
 function compile(root: string): void {
   const compiled = join(root, 'app/compiled');
   for (const program of programs) {
@@ -64,7 +61,7 @@ function compile(root: string): void {
       stdio: ['ignore', 'ignore', 'inherit'],
     });
   }
-  // Node looks in a folder whose name ends in the number of the user.
+  // The name of Node's cache folder ends in the uid.
   for (const folder of readdirSync(compiled)) {
     renameSync(join(compiled, folder), join(compiled, folder.replace(/\d+$/, String(user.id))));
   }

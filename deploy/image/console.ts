@@ -6,7 +6,7 @@ import { join } from 'node:path';
 export function installPage(repository: string, app: string): void {
   const run = (program: string, ...args: string[]) =>
     execFileSync(program, args, { cwd: repository, stdio: ['ignore', 'ignore', 'inherit'] });
-  // Docker is given the sources alone.
+  // Docker's build context has no node_modules.
   if (!existsSync(join(repository, 'node_modules'))) run('npm', 'ci', '--ignore-scripts', '--prefer-offline');
   run(process.execPath, 'services/console/server/page.ts', join(app, 'services/console/page.html'));
 }

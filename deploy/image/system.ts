@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, copyFileSync, existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** The user that the image is made for; the name and number are those of the "distroless" images. */
+/** The same name and uid as in the distroless images. */
 export const user = { name: 'nonroot', id: 65_532 };
 
 const accounts = {
@@ -12,9 +12,8 @@ const accounts = {
 };
 
 /**
- * What a process of ours needs of an operating system: Node, the shared libraries that it was linked with, and
- * the files by which users and hosts are found. No shell and no package manager; authorities for TLS are part
- * of Node. What came from Debian packages is listed as such, so that scanners know their versions.
+ * Installs Node, its shared libraries, and the files for user and host lookup. There is no shell or package manager,
+ * and Node has its own CA bundle. Debian packages are listed, so that scanners see their versions.
  */
 export function installSystem(root: string): void {
   for (const folder of ['dev', 'etc', 'proc', 'run', 'sys', 'tmp', 'var/lib/dpkg/status.d']) {
@@ -49,7 +48,7 @@ function packageOf(path: string): string {
       const found = execFileSync('dpkg-query', ['--search', name], { encoding: 'utf8', stdio: 'pipe' });
       return found.split(':')[0] ?? '';
     } catch {
-      // Known under another of the names.
+      // Try the next name.
     }
   }
   throw new Error(`${path} belongs to no Debian package`);

@@ -3,8 +3,8 @@ import { type Authenticator, type ConnectionOptions, credsAuthenticator } from '
 import type { ServerAccess } from '../service/access.ts';
 
 /**
- * The library's options for this access. Where encryption is asked for, by a `tls://` URL or by certificates, it
- * makes no other connection. Files are read at every connection, so that renewed ones are taken.
+ * If a `tls://` URL or certificates are set, the client never falls back to plaintext. Files are reread on every
+ * connect, so that renewals take effect.
  */
 export function connectionOptions(access: ServerAccess): ConnectionOptions {
   const urls = access.url.split(',').map((url) => new URL(url.trim()));
@@ -29,8 +29,8 @@ export function connectionOptions(access: ServerAccess): ConnectionOptions {
 }
 
 /**
- * The library ends for good where it is not let in by its own side. So while somebody replaces the file, what it had is good enough:
- * the server says whether it still is.
+ * An authenticator that throws closes the client permanently. So the last content is used while the file is being
+ * replaced.
  */
 function credentialsIn(path: string): Authenticator {
   let known: Uint8Array | undefined;
@@ -47,7 +47,7 @@ function credentialsIn(path: string): Authenticator {
   };
 }
 
-/** Settings go before what the URLs say, where a name without a password is a token, as NATS' own clients have it. */
+/** Settings override the URLs. In a URL, a user without a password is a token, as in NATS' own clients. */
 function identity(
   { user, password, token }: ServerAccess,
   urls: URL[],

@@ -25,75 +25,68 @@ import {
 } from './subjects.ts';
 
 /**
- * The message bus. It keeps itself connected for ever and its streams in place. Every method that needs an
- * answer throws BUS_UNREACHABLE (retryable) when none came.
+ * The message bus. It reconnects indefinitely and maintains its streams. A request without a response throws the
+ * retryable BUS_UNREACHABLE.
  */
 export interface Bus {
-  /** Whether NATS answers, and our streams are there and take messages, as far as is known right now. */
+  /** Whether NATS is reachable and the streams accept messages, as last known. */
   connected(): boolean;
   /**
-   * Calls the listener each time after streams were lost and made again, by whomever: they are empty then. The function
-   * returned ends that.
+   * Calls the listener whenever lost streams were recreated empty, by any process. Returns the unsubscribe function.
    */
   onRestored(listener: () => void): () => void;
   /**
-   * Stores an event; `duplicate` where an event of the kube with the same id is stored already. Throws BUS_TOO_LARGE and
-   * BUS_SUBJECT, which no retry cures.
+   * Returns `duplicate` if this Kubernetes cluster has an event with the same ID. BUS_TOO_LARGE and BUS_SUBJECT are not
+   * retryable.
    */
   publishEvent(parts: EventParts, event: EventEnvelope): Promise<'stored' | 'duplicate'>;
-  /**
-   * Stores an event for the workers a second time, apart from the events that happened. Its id must be a new one.
-   * Throws as `publishEvent` does.
-   */
+  /** Republishes an event under a separate subject. It needs a new ID. Throws as `publishEvent` does. */
   redeliverEvent(parts: EventParts, event: EventEnvelope): Promise<void>;
-  /** The last event of every object of a kube, by subject, as of the call or later. */
+  /** The latest event of every object, by subject. Includes everything published before the call. */
   lastEvents(kube: string): Promise<Map<string, EventEnvelope>>;
   /**
-   * Runs the handler on every event of a kube until the signal is aborted and the running handlers have ended. Any
-   * number of processes share the events of one durable. An event is acknowledged when the handler
-   * succeeded and comes again with a growing delay when it failed; what cannot be read goes to DEAD. After a
-   * crash, or when the consumer was lost, events come again: handlers must not mind.
+   * Handles events until the signal is aborted and running handlers have finished. Processes share a durable consumer.
+   * A failed event is redelivered with backoff, and an unreadable one goes to DEAD. Delivery is at least once, so
+   * handlers must be idempotent.
    */
   consumeEvents(
     options: { durable: string; kube: string; signal: AbortSignal; concurrency?: number },
     handler: EventHandler,
   ): Promise<void>;
-  /** Stores the record of one pass, once per id. Throws as `publishEvent` does. */
+  /** Stores a decision record, once per ID. Throws as `publishEvent` does. */
   publishDecision(kube: string, key: ClusterKey, id: string, record: object): Promise<'stored' | 'duplicate'>;
-  /** Stores a sample of what the clusters of a kube use. Throws as `publishEvent` does. */
+  /** Throws as `publishEvent` does. */
   publishUsage(kube: string, sample: object): Promise<void>;
-  /** The last of them as text. Throws BUS_UNREACHABLE. */
+  /** The latest usage sample. Throws BUS_UNREACHABLE. */
   lastUsage(kube: string): Promise<string | undefined>;
   /**
-   * Runs the handler on every record of a kube, in any order, until the signal is aborted. Any number of processes
-   * share the records of one durable; a record comes again as an event does. After DECISION_UNREADABLE, FORMAT_NEWER and KUBE_INVALID it
-   * goes to DEAD.
+   * As `consumeEvents`, for decision records, in any order. A record goes to DEAD after DECISION_UNREADABLE,
+   * FORMAT_NEWER or KUBE_INVALID.
    */
   consumeDecisions(
     options: { durable: string; kube: string; signal: AbortSignal },
     handler: DecisionHandler,
   ): Promise<void>;
-  /** The records of the same cluster that were stored after this one, in their order, as of the call or later. */
+  /** The same cluster's records that were stored after this one, in order. */
   laterRecords(record: DecisionMeta): AsyncIterable<Record<string, unknown>>;
-  /** When the oldest message that a stream still keeps was stored; `undefined` where it keeps none. */
+  /** The time of the oldest retained message. `undefined` for an empty stream. */
   keptSince(stream: StreamName): Promise<Date | undefined>;
-  /** How many messages a stream once stored and no longer has, by its limits or because somebody removed them. */
+  /** The number of messages that have expired or were deleted. */
   removedCount(stream: StreamName): Promise<number>;
-  /** What is stored, for people to look at. */
   read(options: ReadOptions): AsyncIterable<ReadMessage>;
-  /** Puts a message that cannot be used aside in DEAD, cut to 256 KiB, with the reason. */
+  /** Dead-letters a message with a reason, truncated to 256 KiB. */
   bury(burial: Burial): Promise<void>;
-  /** How many messages this process has put aside. */
+  /** Messages dead-lettered by this process. */
   buriedCount(): number;
-  /** How many messages this process was given by NATS that it or another was given before. */
+  /** Redeliveries received by this process. */
   redeliveredCount(): number;
-  /** Sends what is on its way and disconnects. Stop the consumers before. */
+  /** Flushes and disconnects. Stop the consumers first. */
   close(): Promise<void>;
 }
 
 /**
- * Connects, trying for as long as the signal is not aborted; then throws BUS_UNREACHABLE. `name` is shown in NATS' own
- * tools. `streams` says how to keep them, by default within the default limits; everybody must keep them alike.
+ * Retries until the signal is aborted, then throws BUS_UNREACHABLE. `name` appears in NATS' monitoring. All processes
+ * must pass the same `streams` limits.
  */
 export async function connectBus(
   options: ServerAccess & { name: string; log: Log; streams?: StreamCare; signal: AbortSignal },
@@ -104,7 +97,7 @@ export async function connectBus(
     connected: () => connection.connected() && !connection.refusal.active,
     onRestored: connection.onRestored,
     publishEvent: async (parts, event) => {
-      // Two operators of one Kubernetes cluster tell the same changes, each under the name that it has for it.
+      // Two operators may publish the same change under different IDs for their Kubernetes cluster.
       const id = `${parts.kube}/${event.id}`;
       return publish(connection, { subject: eventSubject(parts), payload: encode(event), id });
     },

@@ -9,28 +9,27 @@ import { connectionOptions } from './access.ts';
 import { ensureStreams, type StreamCare } from './streams.ts';
 
 const retry = { baseMs: 100, capMs: 5000 };
-/** How often a quiet process looks whether the streams are still those it knows. It also looks after every error or reconnect. */
+/** How often an idle process verifies the streams. It also does so after every error or reconnect. */
 const checkIntervalMs = 30_000;
-/** How long the server gets to finish a deletion before we make a stream anew. */
+/** Time for the server to finish deleting a stream before it is recreated. */
 const settleMs = 500;
-/** How long the server may take over one answer. */
 export const requestTimeoutMs = 5000;
 
-/** A connection that comes back by itself, and the streams on it; the library's own objects stay in libs/bus. */
+/** A reconnecting connection and its streams. The client library's objects do not leave libs/bus. */
 export interface Connection {
   readonly nats: NatsConnection;
   readonly jetstream: JetStreamClient;
   readonly manager: JetStreamManager;
   readonly log: Log;
-  /** Whether the server answers and our streams are there. */
+  /** Whether the server responds and the streams exist. */
   connected(): boolean;
-  /** While the server answers and our streams are there, and still it stores nothing: it is full. */
+  /** The server is reachable but stores nothing, because it is full. */
   readonly refusal: Outage;
   /** Counts how often the streams were lost. Acknowledge a message only in the generation it came in. */
   generation(): number;
   /**
-   * The answer of the server, or BUS_UNREACHABLE as soon as the connection is lost: what was asked over the old
-   * one is never answered over the next, and waiting for the time-out would hold up what comes after it.
+   * Throws BUS_UNREACHABLE as soon as the connection drops. The reply cannot arrive on the next connection, and waiting
+   * for the timeout would delay later requests.
    */
   answer<Reply>(reply: Promise<Reply>): Promise<Reply>;
   /** Checks the streams now and repairs what is missing; throws BUS_UNREACHABLE. */
@@ -38,15 +37,12 @@ export interface Connection {
   onRestored(listener: () => void): () => void;
   countBuried(): void;
   buriedCount(): number;
-  /** Notes that messages come that were given out before, here or to another process. */
   countRedelivered(count: number): void;
   redeliveredCount(): number;
   close(): Promise<void>;
 }
 
-/**
- * Connects and makes the streams, trying until it succeeds; throws BUS_UNREACHABLE only when asked to stop.
- */
+/** Connects and creates the streams, with retries. Throws BUS_UNREACHABLE only when aborted. */
 export async function openConnection(
   options: ServerAccess & { name: string; log: Log; streams: StreamCare; signal: AbortSignal },
 ): Promise<Connection> {
@@ -69,7 +65,6 @@ export async function openConnection(
   throw new QuorateError('BUS_UNREACHABLE', 'stopped before it could be reached', { url: shownUrl(url) });
 }
 
-/** A server says so to each of its clients. */
 const isClustered = ({ info }: NatsConnection): boolean => info?.cluster !== undefined;
 
 function connectOnce(options: ServerAccess & { name: string }): Promise<NatsConnection> {
@@ -78,14 +73,14 @@ function connectOnce(options: ServerAccess & { name: string }): Promise<NatsConn
     name: options.name,
     timeout: requestTimeoutMs,
     maxReconnectAttempts: -1,
-    // A server that is started with other credentials by mistake is put right while we wait.
+    // Keep retrying, because a server's wrong credentials may be corrected.
     ignoreAuthErrorAbort: true,
     // Every 0.5 to 1 s, for ever.
     reconnectDelayHandler: () => backoffMs(0, { baseMs: 1000, capMs: 1000 }),
-    // A server that does not answer is given up after 20 s instead of the library's four minutes.
+    // Detects a dead server in 20 s instead of the default four minutes.
     pingInterval: 10_000,
     maxPingOut: 2,
-    // Otherwise two errors are made in advance for every request, for stacks that we never show.
+    // Otherwise every request allocates two errors for stack traces that are never shown.
     noAsyncTraces: true,
   });
 }
@@ -128,7 +123,7 @@ function keep(
           if (present === identity) return;
           identity = present;
           generation++;
-          log.warn({}, 'streams on NATS were lost and are made again; what they held is published anew');
+          log.warn({}, 'NATS streams were lost; recreating them and republishing the current state');
           for (const listener of listeners) listener();
         },
         (error) => {
@@ -165,12 +160,12 @@ function keep(
         reachable = true;
         schedule(0);
       } else if (status.type === 'error') {
-        log.warn({ reason: messageOf(status.error) }, 'NATS refused something');
+        log.warn({ reason: messageOf(status.error) }, 'NATS reported an error');
       }
     }
   };
   followStatus().catch((error) =>
-    log.error({ reason: messageOf(error) }, 'lost sight of the NATS connection'),
+    log.error({ reason: messageOf(error) }, 'cannot monitor the NATS connection'),
   );
   schedule(nextTickMs(checkIntervalMs));
 
@@ -199,8 +194,7 @@ function keep(
     async close() {
       clearTimeout(timer);
       if (nats.isClosed()) return;
-      // Sends what is still buffered, acknowledgements above all; pointless where nobody listens, and no reason to
-      // stay if the server goes just now.
+      // Flushes pending acknowledgements, but does not wait long for a failing server.
       if (reachable) await Promise.race([nats.drain(), wait(2000)]).catch(() => {});
       await nats.close();
     },

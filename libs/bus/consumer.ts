@@ -13,24 +13,22 @@ import type { Connection } from './connection.ts';
 
 /** A message that is neither acknowledged nor reported in progress for so long goes to another process. */
 const ackWaitMs = 10_000;
-/** How often to tell the server that a message is still worked on. */
+/** The interval of in-progress acknowledgements. */
 export const progressIntervalMs = 3000;
 
 export interface Durable {
   stream: string;
   name: string;
-  /** The subjects whose messages it is fed with. */
   filter: string;
-  /** How many messages may be out and unacknowledged, over all processes. */
+  /** The limit on unacknowledged messages, across all processes. */
   maxAckPending: number;
-  /** How many messages this process asks for ahead. */
   prefetch: number;
 }
 
 /**
- * Feeds `take` with the messages of a durable pull consumer until the signal is aborted. The consumer is made
- * where it is missing, at the start or later, and then begins with the oldest message of the stream. Survives
- * everything that happens to the server. `take` resolves when the next message may come; it never rejects.
+ * Passes the messages of a durable pull consumer to `take` until the signal is aborted. A missing consumer is created
+ * at any time, and starts at the oldest message. Survives server outages. `take` resolves when it can accept the next
+ * message, and never rejects.
  */
 export async function consume(
   connection: Connection,
@@ -44,10 +42,11 @@ export async function consume(
       const consumer = await connection.jetstream.consumers.get(durable.stream, durable.name);
       const messages = await consumer.consume({
         max_messages: durable.prefetch,
-        // Long, for an idle process asks anew each time. No longer, or a frozen one would be given the same message again.
-        // Also bounds how long a lost notice of a deleted consumer goes unseen: two missed heartbeats of half this.
+        // Long, because an idle process pulls again at each expiry. But no longer than the ack wait, or a frozen
+        // process would get the redelivery. It also bounds the detection of a deleted consumer, by two missed
+        // heartbeats.
         expires: ackWaitMs,
-        // Otherwise the library goes on asking a consumer that is no longer there.
+        // Otherwise the library keeps pulling from a deleted consumer.
         abort_on_missing_resource: true,
       });
       const stop = () => void messages.close();
@@ -57,7 +56,7 @@ export async function consume(
         for await (const message of messages) {
           failures = 0;
           if (message.info.deliveryCount > 1) connection.countRedelivered(1);
-          // What was fetched ahead goes back for the others.
+          // Returns prefetched messages to the other processes.
           if (signal.aborted) message.nak();
           else await take(message);
         }
@@ -68,7 +67,7 @@ export async function consume(
     } catch (error) {
       if (signal.aborted) return;
       connection.log.debug({ durable: durable.name, reason: messageOf(error) }, 'consumer interrupted');
-      // Repairs missing streams, and logs an outage where it cannot.
+      // Repairs missing streams, or logs an outage.
       await connection.verify().catch(() => {});
       await wait(backoffMs(failures, { baseMs: 50, capMs: 5000 }), signal);
     }
@@ -76,8 +75,8 @@ export async function consume(
 }
 
 /**
- * Makes the consumer where it is missing, from the oldest message on; one of an older version is made anew where that
- * one stood, because nats-server 2.9 hands out nothing more once it was given another filter, measured here.
+ * A missing consumer starts at the oldest message. An outdated one is recreated at its position, because nats-server
+ * 2.9 stops delivering after a filter update.
  */
 async function ensureConsumer(connection: Connection, durable: Durable): Promise<void> {
   const { consumers } = connection.manager;
@@ -108,7 +107,7 @@ async function ensureConsumer(connection: Connection, durable: Durable): Promise
   });
 }
 
-/** The consumer, or `undefined` where the stream positively has none of that name. */
+/** `undefined` only if the server confirms that it does not exist. */
 async function consumerInfo(connection: Connection, durable: Durable): Promise<ConsumerInfo | undefined> {
   try {
     return await connection.manager.consumers.info(durable.stream, durable.name);

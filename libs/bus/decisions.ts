@@ -12,7 +12,6 @@ export interface DecisionMeta {
   subject: string;
   kube: string;
   key: ClusterKey;
-  /** The record's place in the stream. */
   sequence: number;
   /** When it was stored. */
   time: Date;
@@ -21,23 +20,19 @@ export interface DecisionMeta {
 export type DecisionHandler = (record: Record<string, unknown>, meta: DecisionMeta) => Promise<void>;
 
 /**
- * After these a record goes to DEAD, since it would have no other end on any later try. A missing right, a quota or a
- * webhook is put right by somebody, and then the status must not stay what it was.
+ * Errors that no retry fixes, so the record goes to DEAD. RBAC, quota and webhook errors are retried, so that the
+ * status catches up once they are fixed.
  */
 const hopeless = ['DECISION_UNREADABLE', 'FORMAT_NEWER', 'KUBE_INVALID'] as const;
 
-/**
- * Runs the handler on every record of a kube, as `handleMessages` does; a record that is hopeless goes to DEAD. Nothing
- * keeps the records of a cluster in order: see `laterRecords`.
- */
+/** As `handleMessages`. A cluster's records may arrive out of order: see `laterRecords`. */
 export async function consumeDecisions(
   connection: Connection,
   options: { durable: string; kube: string; signal: AbortSignal },
   handler: DecisionHandler,
 ): Promise<void> {
   const { durable: name, kube, signal } = options;
-  // Few at once, so that a process that freezes holds up few clusters until others are given what it took. Those that
-  // wait for another try are among them.
+  // Low concurrency, so that a frozen process delays few clusters. Messages that wait for a retry count too.
   const handling = { stream: nameOf.decisions, name, filter: decisionFilter(kube), maxAckPending: 500 };
   await handleMessages(connection, { ...handling, concurrency: 25, signal }, async (message) => {
     const { subject, data: payload } = message;
@@ -56,10 +51,7 @@ export async function consumeDecisions(
   });
 }
 
-/**
- * The records of the same cluster that were stored later than this one, in the order of the stream, as of the call or
- * later; what cannot be read is left out. Throws BUS_UNREACHABLE.
- */
+/** The same cluster's readable records that were stored after this one, in stream order. Throws BUS_UNREACHABLE. */
 export async function* laterRecords(
   connection: Connection,
   record: DecisionMeta,
@@ -68,7 +60,7 @@ export async function* laterRecords(
   const last = await stored(connection, { last_by_subj: subject });
   if (last === undefined || isStored(record, last)) return;
   const atItsPlace = await stored(connection, { seq: sequence, next_by_subj: subject });
-  // Where it is no longer stored it was the older one: of a stream that was lost, or among the first that had to go.
+  // A record that is no longer stored is older than all stored ones: it expired, or its stream was lost.
   let from = atItsPlace !== undefined && isStored(record, atItsPlace) ? sequence + 1 : 1;
   for (;;) {
     const next = await stored(connection, { seq: from, next_by_subj: subject });
@@ -79,7 +71,7 @@ export async function* laterRecords(
   }
 }
 
-/** The message that the stream's leader has stored, which knows every one that was confirmed. */
+/** Reads from the stream's leader, which has every acknowledged message. */
 async function stored(
   { answer, manager }: Connection,
   query: { last_by_subj: string } | { seq: number; next_by_subj: string },
@@ -93,7 +85,7 @@ async function stored(
 
 const timeOf = (message: JsMsg): Date => new Date(message.info.timestampNanos / 1e6);
 
-/** Sequences begin again in a stream that was lost and made anew, so the time of storing belongs to the identity. */
+/** Sequences restart in a recreated stream, so the timestamp is compared too. */
 function isStored({ sequence, time }: DecisionMeta, message: StoredMsg): boolean {
   // The library rounds one of the two times.
   return sequence === message.seq && Math.abs(time.getTime() - message.time.getTime()) <= 1;

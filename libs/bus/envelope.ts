@@ -8,7 +8,7 @@ export const eventTypes = [
   'io.quorate.kube.deleted',
 ] as const;
 
-/** The object as far as the bus vouches for it; the rest belongs to whoever knows the kind. */
+/** The fields that the bus validates. Consumers validate the rest. */
 const kubeObject = z.looseObject({
   apiVersion: z.string().min(1),
   kind: z.string().min(1),
@@ -29,9 +29,9 @@ const eventEnvelope = z.looseObject({
   datacontenttype: z.literal('application/json'),
   /** W3C trace context (https://www.w3.org/TR/trace-context/). */
   traceparent: z.string().optional(),
-  /** Who changed the object last, see `changersOf`. */
+  /** The last field managers, see `changersOf`. */
   changedby: z.string().optional(),
-  /** The id of the event that this one repeats, where a person had it delivered again. */
+  /** The ID of the original event, for a manual redelivery. */
   redeliveryof: z.string().optional(),
   data: kubeObject,
 });
@@ -49,14 +49,14 @@ export interface EventEnvelope {
   data: KubeObject;
 }
 
-/** Why a message could not be read: `reason` is one of a few words, `detail` is for people. */
+/** `reason` is a short code, and `detail` is for display. */
 export interface Unreadable {
   ok: false;
   reason: 'not-json' | 'not-an-event' | 'unknown-subject';
   detail: string;
 }
 
-/** Reads an event; what is none comes back with the reason, never as an exception. */
+/** Never throws. */
 export function parseEvent(payload: Uint8Array | string): { ok: true; event: EventEnvelope } | Unreadable {
   const json = parseJson(payload);
   if (!json.ok) return json;
@@ -67,7 +67,7 @@ export function parseEvent(payload: Uint8Array | string): { ok: true; event: Eve
     );
     return { ok: false, reason: 'not-an-event', detail: issues.join('; ') };
   }
-  // The schema checks what is in KubeObject's type as far as anybody downstream relies on it unread.
+  // The schema covers the fields of KubeObject that consumers use unchecked.
   return { ok: true, event: read.data as EventEnvelope };
 }
 

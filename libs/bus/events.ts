@@ -9,13 +9,12 @@ import { type EventParts, eventFilter, parseEventSubject, redeliveredFilter } fr
 export interface EventMeta {
   subject: string;
   parts: EventParts;
-  /** The event's place in the stream. */
   sequence: number;
 }
 
 export type EventHandler = (event: EventEnvelope, meta: EventMeta) => Promise<void>;
 
-/** Runs the handler on every event of a kube, those that a person has delivered again too, as `handleMessages` does. */
+/** As `handleMessages`, including manual redeliveries. */
 export async function consumeEvents(
   connection: Connection,
   options: { durable: string; kube: string; signal: AbortSignal; concurrency?: number },
@@ -33,8 +32,8 @@ export async function consumeEvents(
     await handler(read.event, { subject, parts, sequence: seq });
   };
   const handling = { stream: nameOf.events, maxAckPending: 1000, concurrency, signal };
-  // A consumer each: nats-server 2.9 takes one filter. The word stands before the name, for behind it, it may be a part
-  // of another kube's id. There it once was: such a consumer stays behind on the server, where it does no harm.
+  // Two consumers, because nats-server 2.9 allows one filter each. The name has a prefix, because a suffix could
+  // collide with another Kubernetes cluster's ID. A leftover consumer with a suffix is harmless.
   await Promise.all([
     handleMessages(connection, { ...handling, name: durable, filter: eventFilter(kube) }, handle),
     handleMessages(

@@ -4,27 +4,27 @@ import { backoffMs } from '../service/backoff.ts';
 import type { Connection } from './connection.ts';
 import { consume, type Durable, progressIntervalMs } from './consumer.ts';
 
-/** A failed message is tried again after this; short at most, so that all is well soon after what failed is. */
+/** A low cap, so that handling resumes soon after an outage. */
 const redelivery = { baseMs: 200, capMs: 5000 };
-/** What somebody has to put right first may take days, and wait in hundreds of messages: less often, in the end. */
+/** A higher cap for errors that need an administrator. They may last days and affect hundreds of messages. */
 const refusedRedelivery = { baseMs: 200, capMs: 30_000 };
 
-/** Acknowledgements wait so long for others, since one write for many costs hardly more than one for each. */
+/** Acknowledgements are batched for this long, to save writes. */
 const acknowledgeAfterMs = 50;
 
 /** On a message that a standby has handled already, and has copied here as history. */
 export const copiedHeader = 'Quorate-Copied';
 
 export interface Handling extends Omit<Durable, 'prefetch'> {
-  /** How many messages this process handles at once, and how many it has ready beside them. */
+  /** Both the number of concurrent handlers and the prefetch. */
   concurrency: number;
   signal: AbortSignal;
 }
 
 /**
- * Runs `handle` on every message of a durable that any number of processes share, in any order, until the signal is
- * aborted and what runs has ended. A message is acknowledged when `handle` succeeded, and comes again, here or in
- * another process, with a growing delay after it failed, and within 10 s after its process fell silent.
+ * Runs `handle` on the messages of a shared durable consumer, in any order, until the signal is aborted and running
+ * handlers have finished. A failed message is redelivered with backoff. If its process goes silent, it is redelivered
+ * within 10 s.
  */
 export async function handleMessages(
   connection: Connection,
@@ -43,13 +43,16 @@ export async function handleMessages(
       for (const each of handled.splice(0)) each();
     } catch (error) {
       // The connection is being closed.
-      connection.log.debug({ reason: messageOf(error) }, 'messages were not acknowledged, and come again');
+      connection.log.debug(
+        { reason: messageOf(error) },
+        'messages were not acknowledged, and will be redelivered',
+      );
     }
   };
 
   const run = async (message: JsMsg): Promise<void> => {
     const generation = connection.generation();
-    // The number of a message in a stream that was lost may be another message's in the new one.
+    // After a stream was recreated, the sequence may belong to another message.
     const isOfThisStream = () => generation === connection.generation();
     try {
       if (!message.headers?.has(copiedHeader)) await handle(message);
@@ -63,7 +66,7 @@ export async function handleMessages(
     }
   };
 
-  // It ends when nothing runs, so that it does not wake an idle process.
+  // Stopped while nothing runs, so that an idle process does not wake up.
   let progress: NodeJS.Timeout | undefined;
   const tellProgress = (): void => {
     for (const message of running.keys()) message.working();
@@ -85,12 +88,9 @@ export async function handleMessages(
   }
 }
 
-/**
- * Logs one line when messages begin to fail and one when none fails any more, however many others are handled in
- * between.
- */
+/** Logs once when messages start failing, and once when none fails any more. */
 function tellFailures({ log }: Connection, durable: string) {
-  /** The messages that fail, by their number, with the time until which that is believed. */
+  /** The sequences of failing messages, each with an expiry. */
   const failing = new Map<number, number>();
   const forgetOthers = () => {
     const nowMs = performance.now();
@@ -101,10 +101,10 @@ function tellFailures({ log }: Connection, durable: string) {
       if (failing.size === 0)
         log.warn(
           { durable, subject, reason: messageOf(error) },
-          'a message waits for another try, and maybe others do',
+          'a message failed and will be retried; further failures are not logged',
         );
       forgetOthers();
-      // One that has not come here again after that long was handled by another process.
+      // If it is not redelivered here by then, another process has handled it.
       failing.set(seq, performance.now() + 10 * longestDelayMs);
     },
     handled({ seq }: JsMsg) {

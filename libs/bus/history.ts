@@ -72,7 +72,7 @@ async function lastObjects(connection: Connection, signal: AbortSignal): Promise
   return known;
 }
 
-/** The standby's watcher began with an empty stream, so it has told of every object as a new one. */
+/** The standby's watcher started with an empty stream, so it reported every object as added. */
 function newsIn({ subject, payload }: ReadMessage, known: Known): string | undefined {
   const parsed = parseEvent(payload);
   if (!parsed.ok || parsed.event.type !== 'io.quorate.kube.added') return payload;

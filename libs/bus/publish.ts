@@ -4,9 +4,8 @@ import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import { type Connection, requestTimeoutMs, unreachable } from './connection.ts';
 import { deadSubject } from './subjects.ts';
 
-/** Left free of the server's limit on a message for its headers. */
+/** Reserved for headers, out of the server's maximum payload. */
 const headerReserveBytes = 4096;
-/** More of a buried message than this helps nobody. */
 const buriedLimitBytes = 256 * 1024;
 
 /** Headers of a message in DEAD. */
@@ -14,7 +13,7 @@ export const deadHeaders = {
   reason: 'Quorate-Reason',
   detail: 'Quorate-Detail',
   subject: 'Quorate-Subject',
-  /** The payload's length before it was cut; only present where it was. */
+  /** The original size, if the payload was truncated. */
   fullBytes: 'Quorate-Full-Bytes',
 } as const;
 
@@ -22,14 +21,14 @@ export interface Burial {
   /** A few words joined by dashes, e.g. `not-json`; a part of the subject in DEAD. */
   reason: string;
   detail?: string;
-  /** Where the message was, or was to go. */
+  /** The original subject. */
   subject: string;
   payload: Uint8Array | string;
 }
 
 /**
- * Stores one message, once per id. Throws BUS_TOO_LARGE, which no retry cures, or BUS_UNREACHABLE when the
- * server did not confirm it: it may be stored or not, so try again with the same id.
+ * Stores a message once per ID. BUS_TOO_LARGE is not retryable. After BUS_UNREACHABLE it may or may not be stored, so
+ * retry with the same ID.
  */
 export async function publish(
   connection: Connection,
@@ -59,7 +58,7 @@ export async function publish(
       throw tooLarge(subject, payload.length, limitBytes);
     }
     if (!connection.connected()) throw unreachable(error);
-    // Nobody took it: most likely the stream is missing. It is made again, and that decides.
+    // No responders: the stream is probably missing.
     await connection.verify();
     try {
       return await send();
@@ -81,7 +80,7 @@ function tooLarge(subject: string, sizeBytes: number, limitBytes: number): Quora
   });
 }
 
-/** Puts what cannot be used aside, with the reason; throws BUS_UNREACHABLE. */
+/** Dead-letters a message. Throws BUS_UNREACHABLE. */
 export async function bury(connection: Connection, burial: Burial): Promise<void> {
   const { reason, subject } = burial;
   const full = typeof burial.payload === 'string' ? new TextEncoder().encode(burial.payload) : burial.payload;
@@ -99,5 +98,5 @@ export async function bury(connection: Connection, burial: Burial): Promise<void
     },
   });
   connection.countBuried();
-  connection.log.warn({ reason, subject, detail }, 'a message was put aside in the stream DEAD');
+  connection.log.warn({ reason, subject, detail }, 'a message was moved to the stream DEAD');
 }

@@ -23,21 +23,18 @@ export interface ReadMessage {
 
 export interface ReadOptions {
   stream: StreamName;
-  /** A subject, with NATS' wildcards where wanted; everything in the stream where left out. */
+  /** A subject, optionally with wildcards. Defaults to the whole stream. */
   filter?: string;
   /** Only what was stored from then on. */
   since?: Date;
-  /** Of every subject only the last message at present, and what comes after; `since` has no meaning then. */
+  /** Starts with the last message of each subject. Overrides `since`. */
   lastOnly?: boolean;
   /** Waits for more at the end, until the signal is aborted. */
   follow?: boolean;
   signal: AbortSignal;
 }
 
-/**
- * The stored messages in their order; ends at the end of the stream unless told to follow it. A stream that nobody has
- * made yet holds nothing. Throws BUS_UNREACHABLE.
- */
+/** Yields the stored messages in order. A missing stream counts as empty. Throws BUS_UNREACHABLE. */
 export async function* read(connection: Connection, options: ReadOptions): AsyncGenerator<ReadMessage> {
   try {
     yield* stored(connection, options);
@@ -80,10 +77,7 @@ function startOf({ since, lastOnly }: ReadOptions): {
   return { deliver_policy: DeliverPolicy.StartTime, opt_start_time: since.toISOString() };
 }
 
-/**
- * The last event of every object of a kube, by subject: with everything that was published before the call,
- * and what can no longer be parsed left out. Throws BUS_UNREACHABLE.
- */
+/** See `Bus.lastEvents`. Skips unparsable events. Throws BUS_UNREACHABLE. */
 export async function lastEvents(connection: Connection, kube: string): Promise<Map<string, EventEnvelope>> {
   const last = new Map<string, EventEnvelope>();
   const options = { deliver_policy: DeliverPolicy.LastPerSubject, filter_subjects: eventFilter(kube) };
@@ -95,7 +89,7 @@ export async function lastEvents(connection: Connection, kube: string): Promise<
   return last;
 }
 
-/** When the oldest message that a stream still keeps was stored. Throws BUS_UNREACHABLE. */
+/** Throws BUS_UNREACHABLE. */
 export async function keptSince(connection: Connection, stream: StreamName): Promise<Date | undefined> {
   try {
     const { state } = await connection.answer(connection.manager.streams.info(nameOf[stream]));
@@ -105,7 +99,7 @@ export async function keptSince(connection: Connection, stream: StreamName): Pro
   }
 }
 
-/** How many messages a stream once stored and no longer has. Throws BUS_UNREACHABLE. */
+/** Throws BUS_UNREACHABLE. */
 export async function removedCount(connection: Connection, stream: StreamName): Promise<number> {
   try {
     const { state } = await connection.answer(connection.manager.streams.info(nameOf[stream]));
@@ -128,7 +122,7 @@ export async function lastPayload(
   }
 }
 
-/** The sequence of the last message of a filter; 0 where there is none. */
+/** 0 if no message matches. */
 async function lastSequence(connection: Connection, stream: StreamName, filter = '>'): Promise<number> {
   const last = await connection.answer(
     connection.manager.streams.getMessage(nameOf[stream], { last_by_subj: filter }),
@@ -147,8 +141,8 @@ async function* scan(
   let idle: NodeJS.Timeout | undefined;
   const stop = () => void messages?.close();
   try {
-    // Not the server's count of what is pending: where messages are overwritten meanwhile, it may never come to zero
-    // (nats-server 2.9). The last message of a subject is only ever overtaken by a later one.
+    // The pending count may never reach zero on nats-server 2.9 if messages are overwritten meanwhile. The last
+    // sequence is reliable.
     const end = follow ? undefined : await lastSequence(connection, stream, options.filter_subjects);
     if (end === 0) return;
     const consumer = await connection.jetstream.consumers.get(nameOf[stream], options);
@@ -171,5 +165,5 @@ async function* scan(
     signal?.removeEventListener('abort', stop);
     stop();
   }
-  if (!follow && !signal?.aborted) throw unreachable(new Error('the stream fell silent before its end'));
+  if (!follow && !signal?.aborted) throw unreachable(new Error('reading the stream timed out'));
 }

@@ -22,7 +22,7 @@ const mebibytes = (stream: StreamName, what: string) =>
         'value on all services.',
     );
 
-/** How far back the streams go, by age and by size, whichever comes first. */
+/** Stream retention by age and size, whichever is reached first. */
 export const retentionSettings = z.object({
   QUORATE_EVENTS_HOURS: hours('events', 'events'),
   QUORATE_EVENTS_MIB: mebibytes('events', 'the events'),

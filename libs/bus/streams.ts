@@ -13,9 +13,8 @@ import { wait } from '../service/backoff.ts';
 import { allSubjects } from './subjects.ts';
 
 export interface StreamLimits {
-  /** Messages older than this go. */
   maxAgeMs: number;
-  /** When the stream is larger than this, its oldest messages go. The server reserves this much disk. */
+  /** The server reserves this much disk, and discards the oldest messages beyond it. */
   maxBytes: number;
 }
 
@@ -25,10 +24,9 @@ const hourMs = 3_600_000;
 const mebibyte = 1024 * 1024;
 
 /**
- * The limits of our streams. The last message per subject of `events` is the last known state of each
- * object, and it too goes when it is old: an object that nobody touched for a week is then missing from
- * `lastEvents`. That is no loss: the watcher compares with what Kubernetes lists and publishes it again. Only
- * the deletion of such an object while no watcher ran would go unseen, and the periodic resync covers that.
+ * The last event of an object expires too, so `lastEvents` lacks objects that were unchanged for a week. The watcher
+ * republishes them from its list. Only their deletion while no watcher runs goes unseen, and the periodic resync covers
+ * that.
  */
 export const defaultLimits: Record<StreamName, StreamLimits> = {
   events: { maxAgeMs: 7 * 24 * hourMs, maxBytes: 1024 * mebibyte },
@@ -36,7 +34,6 @@ export const defaultLimits: Record<StreamName, StreamLimits> = {
   dead: { maxAgeMs: 30 * 24 * hourMs, maxBytes: 64 * mebibyte },
 };
 
-/** Within this time, a second message of the same id is recognised. */
 const duplicateWindowMs = 5 * 60_000;
 
 const prefix = process.env['NATS_STREAM_PREFIX'] ?? '';
@@ -48,18 +45,18 @@ export const nameOf: Record<StreamName, string> = {
   dead: `${prefix}DEAD`,
 };
 
-/** What to do about the streams: keep them to these limits, or leave them as they are, for who only reads. */
+/** The limits to enforce. Read-only clients leave the streams as they are. */
 export type StreamCare = Record<StreamName, StreamLimits> | 'as they are';
 
-/** So many servers keep a stream where there are several, so that all goes on while one is away. */
+/** Stream replicas on a clustered NATS. */
 const copies = 3;
 
 /**
- * Creates the streams that are missing and corrects those that differ from our configuration. Returns when
- * each was created: a stream that was lost and made again by anybody is recognised by another time.
- * `settleMs` is how long to leave a missing one alone first: nats-server 2.9 goes on clearing up after a deletion
- * that it has already announced, and a stream made in that time takes no messages, measured here. `isClustered`: the server is
- * one of several.
+ * Creates missing streams and updates outdated ones. Returns their creation times, by which a recreated stream is
+ * detected.
+ *
+ * `settleMs` delays the creation: nats-server 2.9 keeps cleaning up after it has announced a deletion, and a stream
+ * created in that time accepts no messages.
  */
 export async function ensureStreams(
   manager: JetStreamManager,
@@ -67,7 +64,7 @@ export async function ensureStreams(
   { isClustered, settleMs = 0 }: { isClustered: boolean; settleMs?: number },
 ): Promise<string> {
   const streams = Object.keys(nameOf) as StreamName[];
-  // Before any is made: its subjects would be taken when Quorate comes back with other names.
+  // Check all names first. A stream created now would hold its subjects when Quorate restarts with another prefix.
   const found = await Promise.all(streams.map((stream) => streamInfo(manager, nameOf[stream])));
   const infos = await Promise.all(
     streams.map((stream, index) =>
@@ -100,7 +97,7 @@ async function ensureStream(
   type Copied = { num_replicas?: number };
   if (present === undefined) {
     await wait(settleMs);
-    // To add a stream that somebody else has just added with the same configuration is no error.
+    // Adding an existing stream with the same configuration succeeds.
     const add = (copied: Copied = {}) => manager.streams.add({ ...wanted, ...copied });
     return isClustered ? withCopies(add, add) : add();
   }
@@ -117,7 +114,7 @@ async function ensureStream(
   return isClustered && config.num_replicas === 1 ? withCopies(update, async () => right) : right;
 }
 
-/** Makes a stream with copies, or does what is given where the server has no room or no others for them: one is enough to go on. */
+/** Tries a replicated stream, and falls back if the servers lack capacity or peers. */
 async function withCopies(
   make: (copied: { num_replicas: number }) => Promise<StreamInfo>,
   otherwise: () => Promise<StreamInfo>,

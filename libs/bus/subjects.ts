@@ -1,7 +1,7 @@
 import { QuorateError } from '../errors/catalogue.ts';
 import type { ClusterKey } from '../kube/key.ts';
 
-/** What an event's subject says: which object of which cluster of which kube. */
+/** The parts of an event's subject. */
 export interface EventParts {
   kube: string;
   engine: string;
@@ -10,17 +10,16 @@ export interface EventParts {
   cluster: string;
   /** The object's kind as in API paths, e.g. `pods`. */
   resource: string;
-  /** The object's name. */
   object: string;
 }
 
 const eventsPrefix = 'quorate.events';
-/** Apart from the events, so that the last message of a subject stays the last known state of the object. */
+/** A separate prefix, so that the last event of a subject remains the object's latest state. */
 const redeliveredPrefix = 'quorate.redelivered';
 const decisionsPrefix = 'quorate.decisions';
 const deadPrefix = 'quorate.dead';
 
-/** Everything that a stream of ours holds, for the stream's own configuration. */
+/** The subjects of each stream. */
 export const allSubjects = {
   events: [`${eventsPrefix}.>`, `${redeliveredPrefix}.>`],
   decisions: [`${decisionsPrefix}.>`],
@@ -36,7 +35,7 @@ export function eventSubject(parts: EventParts): string {
   return [eventsPrefix, ...tokensOf(parts)].join('.');
 }
 
-/** The same with `quorate.redelivered`, for an event that a person has delivered again. */
+/** As `eventSubject`, for a manual redelivery. */
 export function redeliveredSubject(parts: EventParts): string {
   return [redeliveredPrefix, ...tokensOf(parts)].join('.');
 }
@@ -44,7 +43,7 @@ export function redeliveredSubject(parts: EventParts): string {
 const tokensOf = ({ kube, engine, namespace, cluster, resource, object }: EventParts): string[] =>
   [kube, engine, namespace, cluster, resource, object].map(token);
 
-/** The parts of an event's subject, of a redelivered one too, or `undefined` where the text is no such subject. */
+/** Also parses a redelivery's subject. `undefined` for any other. */
 export function parseEventSubject(subject: string): EventParts | undefined {
   const prefix = subject.startsWith(redeliveredPrefix) ? redeliveredPrefix : eventsPrefix;
   const [kube, engine, namespace, cluster, resource, object, ...rest] = tokensAfter(prefix, subject);
@@ -57,10 +56,12 @@ export function decisionSubject(kube: string, key: ClusterKey): string {
   return [decisionsPrefix, ...[kube, key.engine, key.namespace, key.name].map(token)].join('.');
 }
 
-/** Samples of usage are kept beside the decisions, and as long. No kube has such an id, so no filter of decisions has them. */
+/**
+ * Usage samples share the stream of decisions. `_usage` is not a valid cluster ID, so no decision filter matches it.
+ */
 export const usageSubject = (kube: string): string => `${decisionsPrefix}._usage.${token(kube)}`;
 
-/** The kube and the key of a decision's subject, or `undefined` where the text is no such subject. */
+/** `undefined` for any other subject. */
 export function parseDecisionSubject(subject: string): { kube: string; key: ClusterKey } | undefined {
   const [kube, engine, namespace, name, ...rest] = tokensAfter(decisionsPrefix, subject);
   if (!kube || !engine || !namespace || !name || rest.length > 0) return undefined;
@@ -72,12 +73,11 @@ export function deadSubject(reason: string): string {
   return `${deadPrefix}.${token(reason)}`;
 }
 
-/** Everything that ever happened in a kube, or to one of its clusters. */
+/** All events of a Kubernetes cluster, or of one database cluster. */
 export function eventFilter(kube: string, key?: ClusterKey): string {
   return `${eventsPrefix}.${clusterTokens(kube, key)}.>`;
 }
 
-/** All redelivered events of a kube, or of one of its clusters. */
 export function redeliveredFilter(kube: string, key?: ClusterKey): string {
   return `${redeliveredPrefix}.${clusterTokens(kube, key)}.>`;
 }
@@ -90,12 +90,11 @@ export function objectFilter(kube: string, namespace: string, resource: string, 
   return [eventsPrefix, token(kube), '*', token(namespace), '*', token(resource), token(object)].join('.');
 }
 
-/** All decisions of a kube, or those on one of its clusters. */
 export function decisionFilter(kube: string, key?: ClusterKey): string {
   return key === undefined ? `${decisionsPrefix}.${token(kube)}.>` : decisionSubject(kube, key);
 }
 
-/** The decisions of every kube. Their stream has samples of usage, too. */
+/** Excludes the usage samples in the same stream. */
 export const allDecisionsFilter = `${decisionsPrefix}.*.*.*.*`;
 
 function token(name: string): string {

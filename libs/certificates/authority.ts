@@ -1,7 +1,7 @@
 import { createPrivateKey, createPublicKey, randomBytes, webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';
 
-/** Makes certificates. All texts are PEM. */
+/** Issues certificates. All strings are PEM. */
 
 export interface Identity {
   certificate: string;
@@ -16,27 +16,27 @@ export interface Validity {
 export interface Wanted {
   commonName: string;
   usages: ('server' | 'client')[];
-  /** The DNS names and addresses that it is good for; a name may begin with `*.`. */
+  /** The subject alternative names: DNS names, wildcards or IP addresses. */
   names: string[];
 }
 
 export interface Authority extends Identity {
-  /** Valid as long as the authority itself, unless told. */
+  /** The validity defaults to the CA's. */
   issue(wanted: Wanted, validity?: Validity): Promise<Identity>;
 }
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const yearMs = 365 * 24 * 3_600_000;
 
-/** A year from `now`. Certificates count whole seconds, and not all clocks agree. */
+/** Allows for clock skew. */
 export const yearFrom = (now: Date): Validity => ({
   notBefore: new Date(now.getTime() - 60_000),
   notAfter: new Date(now.getTime() + yearMs),
 });
 
 /**
- * A new authority. With the key of another one of the same name it takes its place: what either has issued is good for those
- * who know either.
+ * Creates a CA. With the key and name of an existing CA it renews that one, and certificates of either verify against
+ * both.
  */
 export async function createAuthority(
   commonName: string,
@@ -60,7 +60,7 @@ export async function createAuthority(
   return authorityOf({ certificate: certificate.toString('pem'), key: await pemOf(keys.privateKey) });
 }
 
-/** An authority that was made before. */
+/** Loads an existing CA. */
 export async function authorityOf(identity: Identity): Promise<Authority> {
   const x509 = await openLibrary();
   const own = new x509.X509Certificate(identity.certificate);
@@ -92,7 +92,7 @@ export async function authorityOf(identity: Identity): Promise<Authority> {
   };
 }
 
-/** A new authority and a certificate of it for a server at 127.0.0.1 and localhost, both valid for a year from `now`. */
+/** A new CA and a server certificate for 127.0.0.1 and localhost, both valid for a year. */
 export async function createLocalServer(now: Date): Promise<Identity & { authority: string }> {
   const authority = await createAuthority('quorate-sandbox', yearFrom(now));
   const names = ['localhost', '127.0.0.1'];
@@ -101,7 +101,7 @@ export async function createLocalServer(now: Date): Promise<Identity & { authori
   return { authority: authority.certificate, ...issued };
 }
 
-/** Loads the library when the first certificate is made: who makes none is spared its memory. */
+/** Loaded on first use, to save memory. */
 async function openLibrary() {
   // The library needs this to be loaded before it.
   await import('reflect-metadata');
@@ -122,7 +122,7 @@ function newKeys(): Promise<webcrypto.CryptoKeyPair> {
   return webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
 }
 
-/** Both keys of a private one in PEM. */
+/** The key pair of a PEM private key. */
 async function keysOf(pem: string): Promise<webcrypto.CryptoKeyPair> {
   const privateKey = createPrivateKey(pem);
   const pkcs8 = privateKey.export({ format: 'der', type: 'pkcs8' });

@@ -18,7 +18,7 @@ export const databases: Engine[] = await Promise.all(
 
 databases.push(...(await outsideEngines(process.env['QUORATE_ENGINES'])).map(withPresets));
 
-/** Everything that gets passes: the databases, and what is done with any of them. */
+/** Everything that is reconciled: the databases and the controllers. */
 export const engines: Engine[] = [
   ...databases,
   backupEngine(databases),
@@ -31,7 +31,7 @@ export const engines: Engine[] = [
 
 checkDistinct(engines);
 
-/** The annotations by which clusters ask for an operator of every namespace, for texts. */
+/** The annotations that request a cluster-wide operator, for help texts. */
 export const clusterWideAnnotations = [
   ...new Set(
     engines.flatMap(({ resource: { clusterWide } }) =>

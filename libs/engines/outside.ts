@@ -9,7 +9,7 @@ import { sourceOf } from '../sdk/moved.ts';
 const callable = z.custom((value) => typeof value === 'function', 'must be a function');
 const word = z.string().regex(/^[a-z][a-z0-9]*$/);
 
-/** Enough to tell at the start what would otherwise fail in every pass. */
+/** Catches at startup what would otherwise fail every reconcile. */
 const exported = z.object({
   engine: z.object({
     name: word,
@@ -33,8 +33,8 @@ const refusal = (detail: string, cause?: unknown) =>
   new QuorateError('CONFIG_INVALID', `QUORATE_ENGINES: ${detail}`, {}, cause);
 
 /**
- * The engines of the packages or files that are named, with commas between, as they are found from the working folder. What they import
- * as `quorate/…` is this very Quorate. Throws CONFIG_INVALID.
+ * Loads a comma-separated list of packages or files, resolved from the working directory. Their `quorate/…` imports
+ * resolve to the running Quorate. Throws CONFIG_INVALID.
  */
 export async function outsideEngines(named = ''): Promise<Engine[]> {
   const names = named.split(',').flatMap((name) => name.trim() || []);
@@ -65,7 +65,7 @@ async function load(name: string): Promise<Engine> {
   return (module as { engine: Engine }).engine;
 }
 
-/** Throws CONFIG_INVALID where an engine would get the clusters of another. */
+/** Throws CONFIG_INVALID if two engines share a name, kind or resource. */
 export function checkDistinct(engines: readonly Engine[]): void {
   const names = engines.flatMap(({ name, resource: { group, kind, plural } }) => [
     `the name ${name}`,

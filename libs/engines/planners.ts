@@ -10,7 +10,7 @@ import { planner as mysqlRestore } from './mysql/compat/restore.ts';
 import { planner as mysqlSchedule } from './mysql/compat/schedule.ts';
 import { engineNames } from './names.ts';
 
-/** Of every engine that part that only thinks: nothing that can be reached from here touches the world. */
+/** The pure part of every engine. Nothing imported from here does I/O. */
 const planners: Planner[] = [
   preset,
   upgrade,

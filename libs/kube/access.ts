@@ -4,39 +4,38 @@ import type { Credentials, CredentialsSource } from './credentials.ts';
 import { type KubeconfigSource, kubeconfigCredentials } from './kubeconfig.ts';
 import { serviceAccountCredentials } from './service-account.ts';
 
-/** How to send one request: where, as whom, over which connections. */
+/** The server, credentials and connections for a request. */
 export interface Access {
   server: string;
   headers: Record<string, string>;
   dispatcher: Dispatcher;
 }
 
-/** The connections of one kube and the credentials for them, as a kubeconfig (or the pod's own account) says. */
+/** The connections and credentials of one Kubernetes cluster. */
 export interface AccessSource {
   /** Fresh credentials: tokens and certificates are read again when they are due. */
   access(): Promise<Access>;
-  /** Reads the kubeconfig again, after the API did not accept the credentials. */
+  /** Rereads the kubeconfig after a 401. */
   reload(): void;
   close(): Promise<void>;
 }
 
-/** For so long credentials are used as they were read: to read their files for every request is a large part of its cost. */
+/** Credentials are cached, because reading their files is much of a request's cost. */
 const keptMs = 1000;
 
 const keepAlive = {
-  // The API server keeps idle connections for minutes; proxies before it often for one.
+  // Proxies often close idle connections after a minute.
   keepAliveTimeout: 30_000,
   // HTTP/1.1 gives each watch its own connection, so that a stuck one holds up nothing else.
   allowH2: false,
 } as const;
 
-/** The kernel asks the other end of a quiet connection, and gives it up 10 s later: a watch learns so of a server that is gone. */
+/** TCP keepalive lets a watch detect a dead server about 10 s after this delay. */
 const probing = { keepAliveInitialDelay: 15_000 };
 
 /**
- * Reads the kubeconfig given, or else what kubectl would: `KUBECONFIG`, `~/.kube/config`, the pod's own service
- * account. Throws CONFIG_INVALID where there is nothing usable. Connections are kept and shared: the client
- * library itself would open a new one for every request. With a `token`, that takes the place of the credentials.
+ * Uses the given kubeconfig, or else `KUBECONFIG`, `~/.kube/config` or the pod's service account. Throws CONFIG_INVALID
+ * without any. Connections are pooled, unlike in the client library. A `token` replaces the credentials.
  */
 export function openAccess(given: KubeconfigSource = {}, token?: string): AccessSource {
   let credentials = findCredentials(given);
@@ -49,7 +48,7 @@ export function openAccess(given: KubeconfigSource = {}, token?: string): Access
     const given = token === undefined ? own : asBearer(own, token);
     const { dispatcher, material } = connectionsFor(given, connections);
     if (connections !== undefined && connections.dispatcher !== dispatcher) {
-      // Requests under way on the old connections end by themselves, so nobody waits for this or minds its end.
+      // Requests on the old connections finish by themselves.
       connections.dispatcher.close().catch(() => {});
     }
     connections = { material, dispatcher };
@@ -59,7 +58,7 @@ export function openAccess(given: KubeconfigSource = {}, token?: string): Access
   async function renewAndKeep(): Promise<Access> {
     const source = credentials;
     const access = await renew();
-    // What was read before a reload may be what the API has refused.
+    // Do not cache credentials from before a reload: they may be the rejected ones.
     last = source === credentials ? { access, untilMs: performance.now() + keptMs } : undefined;
     return access;
   }
@@ -67,7 +66,7 @@ export function openAccess(given: KubeconfigSource = {}, token?: string): Access
   return {
     access() {
       if (last !== undefined && performance.now() < last.untilMs) return Promise.resolve(last.access);
-      // One at a time: many requests at the start must not run as many credential plugins.
+      // Concurrent requests share one run of the credential plugin.
       pending ??= renewAndKeep().finally(() => {
         pending = undefined;
       });
@@ -83,7 +82,7 @@ export function openAccess(given: KubeconfigSource = {}, token?: string): Access
   };
 }
 
-/** Without our certificate, which an API server would take before any token. */
+/** Omits the client certificate, which the API server would prefer to the token. */
 function asBearer(
   { tls: { cert: _cert, key: _key, ...tls }, ...way }: Credentials,
   token: string,
@@ -96,7 +95,6 @@ function findCredentials(given: KubeconfigSource): CredentialsSource {
   return (isGiven ? undefined : serviceAccountCredentials()) ?? kubeconfigCredentials(given);
 }
 
-/** Connections, and what they were made with. */
 interface Connections {
   material: string;
   dispatcher: Dispatcher;

@@ -16,18 +16,14 @@ import { createRateLimit, type RateLimit } from './rate-limit.ts';
 import { type Asked, openRequests } from './request.ts';
 import { createServedVersions } from './served.ts';
 
-/** A kube whose changes can be watched, too. */
 export interface WatchableKube extends Kube {
-  /** How far lists go, and a watcher should; all namespaces where it is `undefined`. */
+  /** The scope of lists and watches. `undefined` means all namespaces. */
   readonly namespaces: readonly string[] | undefined;
-  /**
-   * The raw stream of one watch: lines of JSON. Throws as the other verbs do (KUBE_GONE where the history
-   * from `resourceVersion` on is no longer kept).
-   */
+  /** The raw JSON lines of one watch. Throws as the other verbs do, and KUBE_GONE if `resourceVersion` has expired. */
   openWatch(
     type: ResourceType,
     options: {
-      /** Of all namespaces without it. */
+      /** Defaults to all namespaces. */
       namespace?: string;
       labels?: Labels;
       resourceVersion: string;
@@ -36,13 +32,13 @@ export interface WatchableKube extends Kube {
       signal: AbortSignal;
     },
   ): Promise<Readable>;
-  /** Whether the API takes our credentials right now; throws KUBE_UNREACHABLE where it does not answer. */
+  /** Whether the API server accepts the credentials. Throws KUBE_UNREACHABLE without a response. */
   answers(signal?: AbortSignal): Promise<boolean>;
-  /** Whether the API gives our credentials that right, as `kubectl auth can-i` asks. Throws as the other verbs do. */
+  /** Like `kubectl auth can-i`. Throws as the other verbs do. */
   may(right: Right): Promise<boolean>;
 }
 
-/** A verb on a kind of resource, in all namespaces or in one, and on all of its objects or on one. */
+/** An RBAC permission. */
 export interface Right {
   verb: string;
   group: string;
@@ -57,17 +53,16 @@ export interface ConnectOptions {
   kubeconfigPath?: string | undefined;
   /** The text of a kubeconfig in place of a file. */
   kubeconfig?: string;
-  /** The API is asked as who has this bearer token, and with nothing of who we are. */
+  /** Authenticates with only this bearer token. */
   token?: string | undefined;
-  /** Lists and watches go no further than these namespaces; all namespaces without them. */
+  /** Limits lists and watches. Defaults to all namespaces. */
   namespaces?: readonly string[] | undefined;
-  /** How long one request may take, in milliseconds. */
+  /** Per request. */
   timeoutMs?: number;
-  /** The most requests that are sent, over all verbs; without it, each is sent at once. */
+  /** Shared by all verbs. Unlimited by default. */
   rateLimit?: RateLimit;
-  /** Every write is only tried: the API checks, completes and answers it, and changes nothing. */
+  /** Every write is a server-side dry run. */
   dryRun?: true;
-  /** Who is noted at the fields that are written. */
   fieldManager?: string;
   /** The API refuses unknown fields, as it does for kubectl, and does not drop them. */
   isStrict?: true;
@@ -80,12 +75,12 @@ const applyPatch = 'application/apply-patch+yaml';
 
 type At = [namespace?: string | undefined, name?: string, subresource?: 'status'];
 
-/** A request about objects of a kind: of a namespace, or one of them, or its subresource. */
+/** A request for a collection, an object or a subresource. */
 type Asking = Omit<Asked, 'path'> & { at?: At };
 
 /**
- * Connects to a Kubernetes API. Nothing is sent before the first verb; CONFIG_INVALID where there is no usable
- * kubeconfig. Where the caller's signal is aborted, a verb throws the signal's reason.
+ * Sends nothing before the first verb. Throws CONFIG_INVALID without a usable kubeconfig. An aborted verb throws the
+ * signal's reason.
  */
 export function connectKube(options: ConnectOptions): WatchableKube {
   const {
@@ -104,7 +99,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
   const writing = { fieldManager, ...trying, ...(options.isStrict && { fieldValidation: 'Strict' }) };
   const served = createServedVersions(requests);
 
-  /** Asks in the version that the API serves. */
+  /** Uses the API version that the server offers. */
   async function ask(type: ResourceType, { at = [], ...asked }: Asking) {
     const path = pathOf(await served(type, asked.signal), ...at);
     return requests.ask({ ...asked, path });
@@ -122,7 +117,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
     if (namespace !== undefined || namespaces === undefined || !type.namespaced)
       return listOne(type, namespace, options);
     const lists = await Promise.all(namespaces.map((each) => listOne(type, each, options)));
-    // What happened since the first of them was read may be in the others already, and may be told again.
+    // The oldest resourceVersion, so a watch may repeat changes but misses none.
     return { items: lists.flatMap(({ items }) => items), resourceVersion: lists[0]?.resourceVersion ?? '' };
   }
 
@@ -152,10 +147,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
     }
   }
 
-  /**
-   * The patch of a status, held to the object that it means. The API server ignores a uid in it (it takes all
-   * metadata but the resourceVersion from the stored object), so that is turned into the resourceVersion.
-   */
+  /** The API server ignores a uid in a status patch, so the uid precondition is converted to a resourceVersion. */
   async function withVersion(
     type: ResourceType,
     namespace: string | undefined,
@@ -245,7 +237,7 @@ export function connectKube(options: ConnectOptions): WatchableKube {
       return requests.stream({ method: 'GET', path, query, signal });
     },
     async answers(signal) {
-      // Every account may read the version, whatever else it may.
+      // Every account may read /version.
       const { status } = await requests.ask({ method: 'GET', path: '/version', signal });
       return status === 200;
     },
@@ -262,18 +254,18 @@ export function connectKube(options: ConnectOptions): WatchableKube {
         signal?.throwIfAborted();
         throw error instanceof QuorateError ? error : unreachable(`GET ${path}`, error);
       }
-      // The same without a WebSocket runs nothing, and is told why.
+      // A plain GET runs nothing, and returns the reason for the refusal.
       throw failureOf(await requests.ask({ method: 'GET', path, query, signal }));
     },
     close: () => requests.close(),
   };
 }
 
-/** The object of a reply of success, in the type's own version; any other reply throws. */
+/** Returns the object in the type's own version. Throws for an error response. */
 function readObject(type: ResourceType, reply: Reply): KubeObject {
   if (reply.status >= 300) throw failureOf(reply);
   const object = reply.body as Partial<KubeObject> | null;
   if (typeof object?.metadata !== 'object')
-    throw unreachable(reply.request, new Error('the reply is no object'));
+    throw unreachable(reply.request, new Error('the response is not an object'));
   return { ...(object as KubeObject), apiVersion: apiVersionOf(type) };
 }

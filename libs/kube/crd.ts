@@ -2,7 +2,7 @@ import type { ResourceDefinition } from './definition.ts';
 import { apiVersionOf, type KubeObject, labels, resourceTypes } from './object.ts';
 import { structuralSchemaOf } from './schema.ts';
 
-/** The CustomResourceDefinition of a kind, made from its zod schemas: the same input gives the same output. */
+/** Generates a CRD from zod schemas. Deterministic. */
 export function crdOf(definition: ResourceDefinition): KubeObject {
   const { group, version, kind, plural, singular, shortNames, printerColumns, scale } = definition;
   return {
@@ -18,7 +18,7 @@ export function crdOf(definition: ResourceDefinition): KubeObject {
         plural,
         singular,
         shortNames,
-        // Never `all`: there `kubectl delete all --all`, which people type to clear away pods, would delete databases.
+        // Never `all`: `kubectl delete all --all` would then delete databases.
         categories: ['quorate'],
       },
       versions: [

@@ -1,4 +1,3 @@
-/** Where an API is, and what a request to it needs. */
 export interface Credentials {
   server: string;
   proxyUrl?: string | undefined;
@@ -12,5 +11,5 @@ export interface Credentials {
   headers: Record<string, string>;
 }
 
-/** Gives the credentials for the next request. Throws KUBE_UNREACHABLE where they cannot be had just now. */
+/** Throws KUBE_UNREACHABLE if the credentials are temporarily unavailable. */
 export type CredentialsSource = () => Promise<Credentials>;

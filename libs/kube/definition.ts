@@ -18,7 +18,7 @@ export interface ScalePaths {
   labelSelectorPath?: string;
 }
 
-/** A kind of custom resource: all that its CustomResourceDefinition says. Always namespaced, with a status. */
+/** The content of a CRD. Always namespaced, with a status subresource. */
 export interface ResourceDefinition {
   group: string;
   version: string;
@@ -32,11 +32,10 @@ export interface ResourceDefinition {
   status: z.ZodType;
   printerColumns: PrinterColumn[];
   scale?: ScalePaths;
-  /** The annotation, and its value, by which a resource asks for an operator of the whole Kubernetes cluster. */
+  /** The annotation by which a resource requests a cluster-wide operator. */
   clusterWide?: { annotation: string; value: string };
 }
 
-/** What the API's paths need to know of the kind. */
 export function resourceTypeOf(definition: ResourceDefinition): ResourceType {
   const { group, version, kind, plural } = definition;
   return { group, version, kind, plural, namespaced: true };

@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream';
 import type { Dispatcher } from 'undici';
 
-/** One request over HTTP, and its response. It ends at once with the reason of the signal, also while it has no connection yet. */
+/** One HTTP request. An abort rejects immediately with the signal's reason, also while connecting. */
 export type Exchange<Body> = (
   dispatcher: Dispatcher,
   request: Dispatcher.DispatchOptions,
@@ -14,7 +14,7 @@ export interface Response<Body> {
   body: Body;
 }
 
-/** Reads the whole body. undici's `request` would make a stream for it, and an error with its stack at the end of that. */
+/** Reads the whole body, without the stream and the error object that undici's `request` allocates. */
 export const forText: Exchange<string> = async (dispatcher, request, signal) => {
   signal.throwIfAborted();
   const { promise, resolve, reject } = Promise.withResolvers<Response<string>>();
@@ -45,7 +45,7 @@ export const forText: Exchange<string> = async (dispatcher, request, signal) => 
   }
 };
 
-/** The body of a response of success as it comes; that of any other is read. */
+/** Streams a successful response, and reads any other in full. */
 export const forStream: Exchange<Readable | string> = async (dispatcher, request, signal) => {
   const { statusCode, headers, body } = await unlessAborted(
     dispatcher.request({ ...request, signal }),
@@ -54,7 +54,7 @@ export const forStream: Exchange<Readable | string> = async (dispatcher, request
   return { statusCode, headers, body: statusCode < 300 ? body : await body.text() };
 };
 
-/** `promise`, or the signal's reason where that comes first. */
+/** Rejects with the signal's reason if that is aborted first. */
 export async function unlessAborted<Result>(promise: Promise<Result>, signal: AbortSignal): Promise<Result> {
   signal.throwIfAborted();
   const aborted = Promise.withResolvers<never>();

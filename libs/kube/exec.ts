@@ -3,23 +3,22 @@ import { WebSocket } from 'undici';
 import type { Access } from './access.ts';
 import { failureOf } from './failure.ts';
 
-/** How a command in a container ended, and what it printed, on both of its streams. */
+/** The exit code and combined output of a command. */
 export interface Ran {
   exitCode: number;
   output: string;
 }
 
-/** Spoken by all API servers from 1.20 on, and before. The first byte of each message names its channel. */
+/** Supported by all API servers from 1.20 on. The first byte of a message is its channel. */
 const protocol = 'v4.channel.k8s.io';
 const statusChannel = 3;
 
-/** In bytes. Who prints more has not answered a question. */
+/** In bytes. */
 const longestOutput = 64 * 1024;
 
 /**
- * Runs a command by the WebSocket of `pods/exec`, and resolves when it has ended; with `undefined` where the API refuses
- * the connection, of which a WebSocket cannot tell why. Rejects where the command could not be run, prints too much or
- * loses its connection, and with the signal's reason.
+ * Runs a command through `pods/exec`. Resolves with `undefined` if the API server refuses the WebSocket, which gives no
+ * reason. Rejects if the command cannot run, prints too much, loses its connection or is aborted.
  */
 export async function runCommand(
   { server, headers, dispatcher }: Access,
@@ -68,7 +67,7 @@ export async function runCommand(
   }
 }
 
-/** Reads the last message, a `Status`. Throws where it says that nothing was run. */
+/** Parses the final `Status`. Throws if the command did not run. */
 function exitCodeOf(content: Buffer, path: string): number {
   const said = JSON.parse(content.toString()) as {
     status?: string;

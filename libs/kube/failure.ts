@@ -1,12 +1,11 @@
 import { type ErrorCode, messageOf, QuorateError } from '../errors/catalogue.ts';
 
-/** A reply of the API, read to its end. */
+/** A fully read response. */
 export interface Reply {
   status: number;
   body: unknown;
-  /** What was asked: `GET /api/v1/pods`. */
+  /** E.g. `GET /api/v1/pods`. */
   request: string;
-  /** For how long it asks to be left alone, where it does. */
   retryAfterSeconds?: number | undefined;
 }
 
@@ -26,12 +25,12 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 const textOf = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
 
 /**
- * An API server adds pieces of the object to its words, secrets among them: what stands around a value that it could not
- * read, and how a pod or claim would change that must not.
+ * The API server quotes parts of the object, which may include secrets: the context of a parse error, and the diff of
+ * an immutable pod or PVC.
  */
 const quoted = /, error found in #\d+ byte of .*|(?<=Forbidden: [^\n]*)\n.*/s;
 
-/** Reads a `Status` with care: it may come from a proxy that speaks no Kubernetes. */
+/** The body may come from a proxy, and not be a `Status`. */
 export function readStatus(body: unknown): ApiStatus {
   if (!isRecord(body) || body['kind'] !== 'Status') {
     return { reason: undefined, message: textOf(body)?.trim().slice(0, 300), name: undefined, causes: [] };
@@ -47,15 +46,14 @@ export function readStatus(body: unknown): ApiStatus {
 }
 
 /**
- * Whether the reply says positively that the object `name` is not there. A plain 404 does not: a proxy or an
- * API server that does not know the kind (yet) answers so, too.
+ * Whether the response confirms that `name` does not exist. A bare 404 may come from a proxy, or mean a missing CRD.
  */
 export function isAbsent({ status, body }: Reply, name: string): boolean {
   const said = readStatus(body);
   return status === 404 && said.reason === 'NotFound' && said.name === name;
 }
 
-/** The error of the catalogue for a reply that is no success. */
+/** Maps an error response to the catalogue. */
 export function failureOf({ status, body, request, retryAfterSeconds }: Reply): QuorateError {
   const said = readStatus(body);
   const pause = retryAfterSeconds === undefined ? {} : { retryAfterSeconds };
@@ -69,19 +67,18 @@ export function failureOf({ status, body, request, retryAfterSeconds }: Reply): 
   if (status === 410) return new QuorateError('KUBE_GONE', detail, fields);
   if (status === 409 && said.reason === 'AlreadyExists')
     return new QuorateError('KUBE_EXISTS', detail, fields);
-  // The API server answers a patch for another uid with 422: to it, the uid is a field that cannot be changed.
+  // A patch with the wrong uid returns 422, because the uid is immutable.
   const isAnother = status === 422 && said.causes.includes('metadata.uid');
   if (status === 409 || isAnother) return new QuorateError('KUBE_CONFLICT', detail, fields);
-  // Without a reason, it may be a proxy that answers.
+  // Without a reason, the response may be a proxy's.
   if ((status === 400 || status === 422) && said.reason !== undefined)
     return new QuorateError('KUBE_INVALID', detail, fields);
   return new QuorateError('KUBE_REFUSED', detail, fields);
 }
 
 /**
- * Who in the API server's admission refused a write, told by its words, because a webhook or a policy may answer with any
- * status and the others all with 403. Answers `undefined` where it was none of them. The words are those of
- * Kubernetes' admission chain, the same from 1.20 to today.
+ * Identifies the admission controller that rejected a write by its message, because status codes are ambiguous. The
+ * messages are stable since Kubernetes 1.20.
  */
 function admissionRefusal(status: number, message: string): ErrorCode | undefined {
   if (/failed calling webhook/.test(message)) return 'KUBE_WEBHOOK_FAILED';
@@ -89,12 +86,12 @@ function admissionRefusal(status: number, message: string): ErrorCode | undefine
   if (/ValidatingAdmissionPolicy '[^']*' .*denied request/.test(message)) return 'KUBE_ADMISSION_REFUSED';
   if (status !== 403) return undefined;
   if (/(exceeded|failed|status unknown for) quota:/.test(message)) return 'KUBE_QUOTA_EXCEEDED';
-  // Of the rest, what somebody has no right to is refused before admission.
+  // RBAC denies a request before admission.
   const isRight = /is forbidden: User "/.test(message);
   return /is forbidden: /.test(message) && !isRight ? 'KUBE_ADMISSION_REFUSED' : undefined;
 }
 
-/** The error for a request that got no (whole) reply. */
+/** For a missing or truncated response. */
 export function unreachable(request: string, cause: unknown): QuorateError {
   const message = messageOf(cause) || 'no reply';
   return new QuorateError('KUBE_UNREACHABLE', `${request}: ${message}`, { request, message }, cause);

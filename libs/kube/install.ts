@@ -9,10 +9,9 @@ const establishPollMs = 100;
 const establishTimeoutMs = 30_000;
 
 /**
- * Installs or updates the CustomResourceDefinitions and waits until the API serves them. What is installed and says
- * all that ours says is left alone, so that the right to read is enough where somebody else installs them. Without
- * the right to write, an older one is taken as it is, and the log says so. Where there is none, it tells KUBE_CRD_MISSING: that
- * kind is not looked after until somebody installs it, and all others are.
+ * Installs or updates the CRDs, and waits until they are established. A current CRD is not written, so read permission
+ * suffices if it is installed separately. Without write permission, an outdated CRD is used with a warning. A missing
+ * one is reported as KUBE_CRD_MISSING, and only that kind waits.
  */
 export async function installCrds(
   kube: Kube,
@@ -35,7 +34,7 @@ export async function installCrds(
         }
         log.warn(
           { crd: name, reason },
-          'no right to install or update a CustomResourceDefinition; going on with what is installed',
+          'no RBAC permission to install or update a CRD; using the installed one',
         );
         continue;
       }
@@ -44,7 +43,7 @@ export async function installCrds(
   }
 }
 
-/** The installed definition; `forbidden` where we may not even look: then the watch will tell. */
+/** `forbidden` if RBAC denies the read. The watch then shows whether it exists. */
 async function look(
   kube: Kube,
   name: string,
@@ -58,20 +57,20 @@ async function look(
   }
 }
 
-/** Whether `present` says all that `wanted` says: the API server adds defaults, and leaves out what is empty. */
+/** Whether `present` includes `wanted`. The API server adds defaults and drops empty fields. */
 function covers(present: unknown, wanted: unknown): boolean {
   if (typeof wanted !== 'object' || wanted === null) return present === wanted;
   const { length } = Object.keys(wanted);
   if (length === 0) return true;
   if (typeof present !== 'object' || present === null) return false;
-  // A list is all or nothing; an object may have more.
+  // A list must match in length. An object may have more fields.
   if (Array.isArray(wanted) && Object.keys(present).length !== length) return false;
   return Object.entries(wanted).every(([field, value]) =>
     covers((present as Record<string, unknown>)[field], value),
   );
 }
 
-/** Waits until the API serves the kind; throws KUBE_REFUSED where another one has its names. */
+/** Throws KUBE_REFUSED on a name conflict with another CRD. */
 async function established(kube: Kube, name: string, signal: AbortSignal): Promise<void> {
   const deadlineMs = performance.now() + establishTimeoutMs;
   while (performance.now() < deadlineMs) {

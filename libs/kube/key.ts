@@ -10,7 +10,7 @@ export function formatKey(key: ClusterKey): string {
   return `${key.engine}/${key.namespace}/${key.name}`;
 }
 
-/** The parts of a key, or `undefined` where the text is none. */
+/** `undefined` for a malformed key. */
 export function parseKey(text: string): ClusterKey | undefined {
   const [engine, namespace, name, ...rest] = text.split('/');
   if (!engine || !namespace || !name || rest.length > 0) return undefined;

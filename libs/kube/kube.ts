@@ -2,7 +2,7 @@ import type { Ran } from './exec.ts';
 import type { KubeObject, ResourceType } from './object.ts';
 import type { Labels } from './path.ts';
 
-/** Deletes only the object that was meant. `uid` is required: a name alone may be somebody else's by now. */
+/** `uid` is required, because the name may have been reused. */
 export interface DeletePreconditions {
   uid: string;
   resourceVersion?: string;
@@ -16,17 +16,19 @@ export interface Listed {
 }
 
 /**
- * One Kubernetes cluster under management, in our own verbs. Reads are consistent (no `resourceVersion=0`).
- * Every method throws a `QuorateError`: KUBE_UNREACHABLE (no answer, 5xx), KUBE_BUSY (429), KUBE_CONFLICT
- * (409 on a precondition), KUBE_EXISTS (409 on create), KUBE_QUOTA_EXCEEDED, KUBE_ADMISSION_REFUSED and
- * KUBE_WEBHOOK_FAILED (by who refused a write), KUBE_INVALID (400 and 422, to which the same request leads again),
- * KUBE_FORBIDDEN (403 for want of a right) and KUBE_REFUSED (other 4xx). The HTTP status, the API's `reason` and its message are in `fields` as `status`, `reason`,
- * `message`; in `retryAfterSeconds` for how long the API asked to be left alone, which all requests keep to.
+ * A client for one managed Kubernetes cluster. Reads are consistent (no `resourceVersion=0`). Every method throws a
+ * `QuorateError`:
+ * - KUBE_UNREACHABLE (no response, 5xx), KUBE_BUSY (429)
+ * - KUBE_CONFLICT (409 on a precondition), KUBE_EXISTS (409 on create)
+ * - KUBE_QUOTA_EXCEEDED, KUBE_ADMISSION_REFUSED, KUBE_WEBHOOK_FAILED (admission)
+ * - KUBE_INVALID (400, 422), KUBE_FORBIDDEN (RBAC), KUBE_REFUSED (other 4xx)
+ *
+ * Its `fields` are `status`, `reason`, `message` and `retryAfterSeconds`, which all later requests honour.
  */
 export interface Kube {
-  /** The id of this kube, e.g. `local`. */
+  /** E.g. `local`. */
   readonly id: string;
-  /** The object, or `undefined` where the API positively says that there is none (404). */
+  /** `undefined` only if the API server confirms that it does not exist. */
   get(
     type: ResourceType,
     namespace: string | undefined,
@@ -41,10 +43,7 @@ export interface Kube {
   create(type: ResourceType, object: KubeObject, signal?: AbortSignal): Promise<KubeObject>;
   /** Server-side apply with field manager `quorate`, forced. */
   apply(type: ResourceType, object: KubeObject, signal?: AbortSignal): Promise<KubeObject>;
-  /**
-   * JSON merge patch. With `metadata.uid` or `metadata.resourceVersion` in the patch, the API refuses it
-   * (KUBE_CONFLICT) when the object is another one or has changed.
-   */
+  /** JSON merge patch. `metadata.uid` and `metadata.resourceVersion` are preconditions, and fail with KUBE_CONFLICT. */
   patch(
     type: ResourceType,
     namespace: string | undefined,
@@ -60,7 +59,7 @@ export interface Kube {
     patch: object,
     signal?: AbortSignal,
   ): Promise<KubeObject>;
-  /** `gone` where there was nothing (left) to delete; KUBE_CONFLICT where the object is another one by now. */
+  /** Returns `gone` if it does not exist. Throws KUBE_CONFLICT if it was replaced. */
   delete(
     type: ResourceType,
     namespace: string | undefined,
@@ -69,8 +68,8 @@ export interface Kube {
     signal?: AbortSignal,
   ): Promise<'deleted' | 'gone'>;
   /**
-   * Runs a command in a container of a pod until it ends, and asks nothing of the rest of the pod. It throws as the other
-   * verbs do, also where there is no end within `timeoutMs`; the command may go on in the pod then.
+   * Runs a command in a container. Throws as the other verbs do, and after `timeoutMs`. The command may then keep
+   * running.
    */
   exec(
     pod: { namespace: string; name: string; container: string },
@@ -81,5 +80,5 @@ export interface Kube {
   close(): Promise<void>;
 }
 
-/** A kube that can only be looked at, and whose pods can be asked: the commands that it runs answer questions. */
+/** Read-only access. Commands run through `exec` must not change anything. */
 export type ReadableKube = Pick<Kube, 'id' | 'get' | 'list' | 'exec'>;

@@ -6,10 +6,10 @@ import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import type { CredentialsSource } from './credentials.ts';
 import { openLibrary } from './library.ts';
 
-/** What the client library assumes where it finds no kubeconfig at all. */
+/** The client library's fallback without a kubeconfig. */
 const nothingFound = 'http://localhost:8080';
 
-/** Where a kubeconfig is: in a file or a list of files as in KUBECONFIG, or here as text; or else where kubectl would take it from. */
+/** A path list as in KUBECONFIG, or inline text. Defaults to kubectl's lookup. */
 export interface KubeconfigSource {
   path?: string | undefined;
   text?: string | undefined;
@@ -40,11 +40,11 @@ export function parseKubeconfig(text: string): unknown {
     return openLibrary().parseYaml(text);
   } catch {
     // The parser's message quotes the text, which may hold the token.
-    throw new QuorateError('CONFIG_INVALID', 'kubeconfig: it is no YAML');
+    throw new QuorateError('CONFIG_INVALID', 'kubeconfig: it is not valid YAML');
   }
 }
 
-/** The namespace that kubectl takes where it is told none. Throws CONFIG_INVALID. */
+/** The current context's namespace. Throws CONFIG_INVALID. */
 export function presentNamespace(): string {
   const config = loadKubeConfig({});
   return config.getContextObject(config.getCurrentContext())?.namespace || 'default';
@@ -82,7 +82,7 @@ function loadKubeConfig({
   if (serverOf(config) === nothingFound) {
     throw new QuorateError(
       'CONFIG_INVALID',
-      'no kubeconfig: set KUBECONFIG, or make ~/.kube/config, or run in a pod with a service account',
+      'no kubeconfig: set KUBECONFIG, create ~/.kube/config, or run in a pod with a service account',
     );
   }
   return config;
@@ -100,8 +100,8 @@ async function applyCredentials(config: KubeConfig, options: RequestOptions): Pr
   try {
     await config.applyToHTTPSOptions(options);
   } catch (error) {
-    // A credential plugin's output that is no JSON is quoted in the parser's error, and may hold the token.
-    const reason = error instanceof SyntaxError ? 'its reply is no JSON' : messageOf(error);
+    // The parser's error quotes the credential plugin's output, which may hold the token.
+    const reason = error instanceof SyntaxError ? 'its output is not JSON' : messageOf(error);
     throw new QuorateError('KUBE_UNREACHABLE', `no credentials: ${reason}`);
   }
 }

@@ -3,7 +3,7 @@ import { apiVersionOf, type KubeObject, resourceTypes } from './object.ts';
 
 /** A Lease of `coordination.k8s.io`, as leader election uses it. */
 
-/** Who asks the holder to release the Lease. */
+/** The candidate that asks the holder to release the Lease. */
 const wantedAnnotation = 'quorate.io/wanted-by';
 
 export interface LeaseState {
@@ -44,7 +44,7 @@ export function leaseAt(kube: Kube, path: string, durationMs: number): Lease {
       return found && leaseStateOf(found);
     },
     async write(seen, holderIdentity) {
-      // The API takes microseconds alone.
+      // The API requires microsecond precision.
       const renewTime = new Date().toISOString().replace('Z', '000Z');
       const spec = { holderIdentity, renewTime, leaseDurationSeconds: Math.ceil(durationMs / 1000) };
       if (!seen) {

@@ -4,18 +4,18 @@ import type { KubeConfig } from '@kubernetes/client-node';
 /** What we use of Kubernetes' client library: it reads kubeconfigs. */
 interface Library {
   KubeConfig: typeof KubeConfig;
-  /** The very parser by which it reads them, so that what we have checked is what it takes. */
+  /** The library's own parser, so that validation sees exactly what the library loads. */
   parseYaml(text: string): unknown;
 }
 
 const entry = '@kubernetes/client-node/dist/config.js';
 
-/** In place of the generated classes of all of Kubernetes, 50 MiB, which it imports for `makeApiClient` alone. */
+/** Replaces the 50 MiB of generated models, which only `makeApiClient` needs. */
 const withoutModels = 'data:text/javascript,export let createConfiguration, ServerConfiguration';
 
 let library: Library | undefined;
 
-/** Loads it at the first call: in a pod, which has a service account, nothing of it is needed. */
+/** Loaded on first use. A pod with a service account never needs it. */
 export function openLibrary(): Library {
   if (library !== undefined) return library;
   const require = createRequire(createRequire(import.meta.url).resolve(entry));

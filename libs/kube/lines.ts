@@ -1,6 +1,5 @@
 /**
- * The lines of a stream of bytes, without their line feeds and without empty ones. Throws where the stream ends
- * in the middle of a line: what was cut off must not be taken for an end.
+ * Yields the non-empty lines. Throws if the stream ends in mid-line, so that truncation is not mistaken for the end.
  */
 export async function* readLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string, void> {
   const decoder = new TextDecoder('utf-8', { fatal: true });

@@ -7,19 +7,18 @@ import type { KubeObject, ObjectMeta, ResourceType } from './object.ts';
 export interface MemoryKube extends Kube {
   /** What was written, in order, e.g. "create Pod a". */
   readonly writes: string[];
-  /** Puts an object there as somebody else would, with a new uid unless it has one. */
+  /** Stores an object as an external client would. Assigns a uid if it has none. */
   put(type: ResourceType, object: KubeObject): KubeObject;
-  /** The objects of a kind as they are kept: what is changed in them is changed there. */
+  /** The stored objects themselves, not copies. */
   kept(type: ResourceType): KubeObject[];
-  /** Takes the object away at once, whatever still holds it. */
+  /** Removes the object immediately. */
   remove(type: ResourceType, object: KubeObject): void;
 }
 
 export interface MemoryKubeOptions {
-  /** Deleted objects of these kinds stay, marked as such, until they are removed: somebody has to end them first. */
+  /** Deleted objects of these kinds stay Terminating until `remove` is called. */
   ending?: ResourceType[];
   now?: () => number;
-  /** What becomes of a command in a pod; without it, none can be run. */
   exec?: Kube['exec'];
 }
 
@@ -43,7 +42,7 @@ export function createMemoryKube({
     objects.set(pathOf(type, metadata.namespace, metadata.name), stored);
     return structuredClone(stored);
   }
-  /** None that an object has, wherever that comes from. */
+  /** Also avoids the uids of objects that were `put`. */
   const newUid = (): string => {
     const uid = `uid-${++uids}`;
     return [...objects.values()].some(({ metadata }) => metadata.uid === uid) ? newUid() : uid;

@@ -1,4 +1,4 @@
-/** The words of the Kubernetes API that every part of Quorate shares: objects, kinds, owners, labels. */
+/** Kubernetes types that all of Quorate shares: objects, kinds, owners and labels. */
 
 export interface OwnerReference {
   apiVersion: string;
@@ -26,7 +26,7 @@ export interface ObjectMeta {
   generateName?: string;
 }
 
-/** Any object of the Kubernetes API. `spec`, `status` and `data` are read with care by whoever knows the kind. */
+/** `spec`, `status` and `data` are not validated here. */
 export interface KubeObject {
   apiVersion: string;
   kind: string;
@@ -43,13 +43,12 @@ export interface ResourceType {
   namespaced: boolean;
   /** Versions of the same shape for API servers that do not serve `version` yet, newest first. */
   olderVersions?: readonly string[];
-  /** The part of an object that is meant, where the API gives it a path of its own. */
   subresource?: string;
 }
 
 export const resourceTypes = {
   pod: { group: '', version: 'v1', kind: 'Pod', plural: 'pods', namespaced: true },
-  /** How much a running pod has, which can be changed from Kubernetes 1.33 on. */
+  /** In-place resize, from Kubernetes 1.33 on. */
   podSize: {
     group: '',
     version: 'v1',
@@ -77,7 +76,7 @@ export const resourceTypes = {
     olderVersions: ['v1beta1'],
   },
   secret: { group: '', version: 'v1', kind: 'Secret', plural: 'secrets', namespaced: true },
-  /** Of cert-manager, where there is one. */
+  /** cert-manager's. */
   certificate: {
     group: 'cert-manager.io',
     version: 'v1',
@@ -85,7 +84,7 @@ export const resourceTypes = {
     plural: 'certificates',
     namespaced: true,
   },
-  /** What cert-manager makes of a Certificate each time that it has one issued. */
+  /** cert-manager creates one for each issuance of a Certificate. */
   certificateRequest: {
     group: 'cert-manager.io',
     version: 'v1',
@@ -114,12 +113,11 @@ export const resourceTypes = {
 } as const satisfies Record<string, ResourceType>;
 
 /**
- * On an object that is to outlive its owner: who that is, as JSON of an owner reference. What has a real one is deleted by
- * Kubernetes with its owner.
+ * An owner reference as JSON, for an object that must outlive its owner. A real one would trigger garbage collection.
  */
 export const ownerAnnotation = 'quorate.io/owner';
 
-/** Whom the object belongs to, whatever its labels say. */
+/** The object's owner, regardless of its labels. */
 export function controllerOf({ metadata }: KubeObject): OwnerReference | undefined {
   const noted = metadata.annotations?.[ownerAnnotation];
   if (noted === undefined) return metadata.ownerReferences?.find(({ controller }) => controller);
@@ -147,13 +145,13 @@ export const labels = {
   engine: 'quorate.io/engine',
   /** The name of the cluster's custom resource; its namespace is the object's own. */
   cluster: 'quorate.io/cluster',
-  /** The member's number, on pods and claims. */
+  /** The member's number, on pods and PVCs. */
   member: 'quorate.io/member',
-  /** On the pods and claims of members that are in groups, see libs/members/spec/groups.ts. An annotation of this name says the same. */
+  /** The member's group, on pods and PVCs, and also as an annotation. See libs/members/spec/groups.ts. */
   group: 'quorate.io/group',
-  /** On pods, where a database has a service of its own for a role: what the member is, e.g. `primary`. */
+  /** The member's role, e.g. `primary`, if a Service selects by it. */
   role: 'quorate.io/role',
-  /** On claims that no member needs any more: until when they stay, see libs/members/storage/keep-until.ts. */
+  /** When a retained PVC expires. See libs/members/storage/keep-until.ts. */
   keepUntil: 'quorate.io/keep-until',
 } as const;
 

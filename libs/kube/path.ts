@@ -16,12 +16,12 @@ export function pathOf(
 }
 
 /**
- * Whether an object could be called so (https://kubernetes.io/docs/concepts/overview/working-with-objects/names/). To ask for
- * another name is refused, or leads to another path.
+ * Any other name would be rejected, or would address another path
+ * (https://kubernetes.io/docs/concepts/overview/working-with-objects/names/).
  */
 export const isPossibleName = (name: string): boolean => name.length <= 253 && !/^\.{0,2}$|[/%]/.test(name);
 
-/** Labels that objects must carry, each with a value, or with any where it is `true`. */
+/** A label selector. `true` matches any value. */
 export type Labels = Record<string, string | true>;
 
 /** `a=1,b`: the objects that carry all these labels. Sorted, so that equal selectors read the same. */

@@ -1,15 +1,14 @@
 import { QuorateError } from '../errors/catalogue.ts';
 import { wait } from '../service/backoff.ts';
 
-/** However long an API or a proxy before it asks for, in milliseconds: by mistake it may be years. */
+/** Caps Retry-After, which a misconfigured proxy may set to years. */
 const longestMs = 60_000;
 
-/** The time in which a kube gets no requests from us, because its API asked for that. */
+/** Holds back all requests to an API server during its Retry-After. */
 export interface Pause {
   begin(seconds: number): void;
   /**
-   * Resolves when it is over, or early when the signal is aborted. Throws KUBE_BUSY at once where it lasts longer than
-   * `mostMs`; `request` says what was asked for.
+   * Resolves when the pause ends or the signal is aborted. Throws KUBE_BUSY immediately if more than `mostMs` remain.
    */
   end(request: string, mostMs: number, signal: AbortSignal): Promise<void>;
 }
@@ -21,11 +20,11 @@ export function createPause(nowMs: () => number = () => performance.now()): Paus
       untilMs = Math.max(untilMs, nowMs() + Math.min(seconds * 1000, longestMs));
     },
     async end(request, mostMs, signal) {
-      // It may grow meanwhile, by the replies to what was sent before it began.
+      // Responses to earlier requests may extend it.
       for (let leftMs = untilMs - nowMs(); leftMs > 0 && !signal.aborted; leftMs = untilMs - nowMs()) {
         if (leftMs > mostMs) {
           const retryAfterSeconds = Math.ceil(leftMs / 1000);
-          const detail = `${request}: not sent, since it asked for a pause of another ${retryAfterSeconds} s`;
+          const detail = `${request}: not sent, because the API server asked to wait another ${retryAfterSeconds} s`;
           throw new QuorateError('KUBE_BUSY', detail, { request, retryAfterSeconds });
         }
         await wait(leftMs, signal);
@@ -34,7 +33,7 @@ export function createPause(nowMs: () => number = () => performance.now()): Paus
   };
 }
 
-/** For how long a reply asks to be left alone, in seconds, as Kubernetes says it; a date counts for nothing. */
+/** Kubernetes sends seconds. A date is ignored. */
 export function retryAfterSecondsOf(
   status: number,
   headers: Record<string, string | string[] | undefined>,

@@ -1,21 +1,21 @@
 import { wait } from '../service/backoff.ts';
 
-/** How many requests a second a client sends in the long run, and how many at once after it was quiet. */
+/** The sustained rate and the burst. */
 export interface RateLimit {
   perSecond: number;
   burst: number;
 }
 
 /**
- * A token bucket, as client-go's QPS and burst: each call resolves when its request may be sent, in the order of the
- * calls, or early when the signal is aborted, and then its token goes to the next.
+ * A token bucket, like client-go's QPS and burst. Calls resolve in order. An aborted call resolves early and returns
+ * its token.
  */
 export function createRateLimit(
   { perSecond, burst }: RateLimit,
   nowMs: () => number = () => performance.now(),
 ): (signal?: AbortSignal) => Promise<void> {
   const intervalMs = 1000 / perSecond;
-  /** When the bucket is full again, if nobody asks until then. */
+  /** When the bucket is full again, absent further requests. */
   let fullMs = Number.NEGATIVE_INFINITY;
   return async (signal) => {
     const now = nowMs();

@@ -16,26 +16,26 @@ export interface Asked {
 }
 
 /**
- * Sends requests to one kube. After a reply that says when to come back, nothing is sent until then: what is asked
- * meanwhile waits for up to half of its time limit, or throws KUBE_BUSY at once where that is too short.
+ * Sends requests to one API server. During a Retry-After, a request waits up to half of its timeout, or else throws
+ * KUBE_BUSY immediately.
  */
 export interface Requests {
-  /** Sends and reads one request; whatever the API answers is returned, no answer throws KUBE_UNREACHABLE. */
+  /** Returns any response. Throws KUBE_UNREACHABLE without one. */
   ask(asked: Asked): Promise<Reply>;
-  /** The body of a reply of success as it comes; its start has the time limit of a request, its length none. */
+  /** Streams a successful response. The timeout covers only its start. */
   stream(asked: Asked): Promise<Readable>;
   close(): Promise<void>;
 }
 
 export interface RequestsOptions {
   userAgent: string;
-  /** Bounds each request, the wait for its turn too. */
+  /** Includes the wait for the rate limiter. */
   timeoutMs: number;
-  /** Resolves when the next request may be sent; without it, each is sent at once. */
+  /** The rate limiter. */
   turn?: ((signal: AbortSignal) => Promise<void>) | undefined;
 }
 
-/** Where the caller's signal is aborted, its reason is thrown. */
+/** An aborted request throws the signal's reason. */
 export function openRequests(source: AccessSource, options: RequestsOptions): Requests {
   const { timeoutMs } = options;
   const pause = createPause();
@@ -70,9 +70,8 @@ function readReply(asked: Asked, response: Response<string>): Reply {
 }
 
 /**
- * Runs a request under a time limit. All of that ends with the request: what `AbortSignal.timeout` and `AbortSignal.any`
- * leave behind, a timer and weak references, keeps what belongs to thousands of requests in memory until it is old and
- * expensive to collect.
+ * Avoids `AbortSignal.timeout` and `AbortSignal.any`. Their timers and weak references keep thousands of finished
+ * requests alive into the old generation, where collection is expensive.
  */
 async function within<Result>(
   timeoutMs: number,
@@ -92,7 +91,7 @@ async function within<Result>(
   }
 }
 
-/** Sends once, and once more with credentials read anew where the API did not accept them. */
+/** Retries once with reloaded credentials after a 401. */
 async function dispatch<Body>(
   source: AccessSource,
   { userAgent, turn, timeoutMs }: RequestsOptions,
@@ -134,7 +133,7 @@ async function dispatch<Body>(
   return attempt();
 }
 
-/** Runs a request and names what went wrong; an abort by the caller stays what it is. */
+/** Maps errors to the catalogue, except the caller's abort. */
 async function answered<Result>(asked: Asked, run: () => Promise<Result>): Promise<Result> {
   try {
     return await run();
@@ -144,7 +143,7 @@ async function answered<Result>(asked: Asked, run: () => Promise<Result>): Promi
   }
 }
 
-/** The reply as JSON. A reply of success that is none was cut short, which is no answer. */
+/** A successful response that is not JSON was truncated. */
 function parse(text: string, status: number): unknown {
   try {
     return JSON.parse(text);

@@ -47,7 +47,7 @@ function structural(given: Schema, path: string): Schema {
   // Pruning drops or keeps unknown fields; the names of a map's keys cannot be constrained.
   delete schema['propertyNames'];
   if (schema.properties !== undefined) {
-    // `{}` stands for anything, `false` for nothing more: beside properties, both are said by pruning or not.
+    // Next to `properties`, a CRD expresses both `{}` and `false` through pruning.
     const isLoose = typeof schema.additionalProperties === 'object';
     delete schema.additionalProperties;
     if (isLoose) schema[preserveUnknown] = true;
@@ -66,7 +66,7 @@ function structural(given: Schema, path: string): Schema {
   return schema;
 }
 
-/** JavaScript's bounds of an integer mean nothing to a reader; Go's sizes do. */
+/** Replaces JavaScript's integer bounds with Go's formats. */
 function withIntegerFormat(schema: Schema): void {
   if (schema.minimum === Number.MIN_SAFE_INTEGER) delete schema.minimum;
   if (schema.maximum === Number.MAX_SAFE_INTEGER) delete schema.maximum;
@@ -122,5 +122,5 @@ function hoisted(rest: Schema, alternatives: Schema[], path: string): Schema {
 }
 
 function unsupported(path: string, what: string): Error {
-  return new Error(`A CustomResourceDefinition cannot say ${what}; see the schema at "${path}".`);
+  return new Error(`A CustomResourceDefinition cannot express ${what}; see the schema at "${path}".`);
 }

@@ -2,12 +2,12 @@ import { failureOf } from './failure.ts';
 import type { ResourceType } from './object.ts';
 import type { Requests } from './request.ts';
 
-/** An older version is asked for anew after so long: the API server may have been upgraded meanwhile. */
+/** An older version is rechecked after this time, because the API server may have been upgraded. */
 const olderIsKnownMs = 300_000;
 
 /**
- * Finds the version of a kind that the API serves: the type's own, or else the newest of its `olderVersions`.
- * Asks `/apis/<group>`, which everybody may read, once for each kind that has older versions.
+ * Discovers the served version of a kind: its own, or else the newest of `olderVersions`. Reads `/apis/<group>`, which
+ * needs no permission.
  */
 export function createServedVersions(
   requests: Requests,
@@ -21,7 +21,7 @@ export function createServedVersions(
     if (before !== undefined && nowMs() < before.untilMs) return { ...type, version: before.version };
     const served = await servedVersions(requests, type.group, signal);
     const version = [type.version, ...type.olderVersions].find((each) => served.includes(each));
-    // Where it serves none, it says so itself to whoever asks for the type's own.
+    // If none is served, the request itself reports that.
     if (version === undefined) return type;
     const untilMs = version === type.version ? Number.POSITIVE_INFINITY : nowMs() + olderIsKnownMs;
     known.set(key, { version, untilMs });

@@ -9,9 +9,9 @@ import type { CredentialsSource } from './credentials.ts';
 const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 /**
- * The credentials of the pod that this runs in, where it runs in one and nobody has given it a kubeconfig: as
- * https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/ says. The kubelet replaces the token before
- * it expires, so it is read at each call.
+ * The in-cluster credentials, if no kubeconfig is set
+ * (https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/). The kubelet rotates the token, so each call
+ * rereads it.
  */
 export function serviceAccountCredentials(): CredentialsSource | undefined {
   const { KUBECONFIG, KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = process.env;

@@ -4,7 +4,7 @@ import { kubeconfigCredentials, parseKubeconfig } from '../kubeconfig.ts';
 
 const data = z.string().optional();
 
-/** All that a kubeconfig may say here: neither a program to run nor a file to read, for both would be ours. */
+/** The allowed fields. None runs a program or reads a file. */
 const portable = z.looseObject({
   clusters: z.array(
     z.object({
@@ -35,9 +35,8 @@ const portable = z.looseObject({
 });
 
 /**
- * Checks that a kubeconfig holds all that it needs, as text: a program that gives credentials (`exec`), an
- * `auth-provider` and paths of files would act with the rights of our own pods, and are refused. Throws
- * KUBE_REGISTRATION, which names the field and never shows a value.
+ * Rejects `exec`, `auth-provider` and file paths, which would act with the permissions of Quorate's pods. Throws
+ * KUBE_REGISTRATION, which names the field but never a value.
  */
 export function checkPortable(kubeconfig: string): void {
   try {
@@ -54,6 +53,6 @@ export function checkPortable(kubeconfig: string): void {
 function described(issue: z.core.$ZodIssue): string {
   const at = `kubeconfig: ${issue.path.join('.')}`;
   return issue.code === 'unrecognized_keys'
-    ? `${at}: ${issue.keys.join(', ')} is refused, since a registered kubeconfig holds its credentials itself`
+    ? `${at}: ${issue.keys.join(', ')} is not allowed: a registered kubeconfig must embed its credentials`
     : `${at}: ${issue.message}`;
 }

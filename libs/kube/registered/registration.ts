@@ -7,13 +7,13 @@ import { checkPortable } from './portable.ts';
 export const registrationLabel = 'quorate.io/kube';
 const kubeconfigKey = 'kubeconfig';
 
-/** A Kubernetes cluster to look after beside the one we run in. */
+/** A managed Kubernetes cluster other than the one that Quorate runs in. */
 export interface Registration {
   id: string;
   kubeconfig: string;
 }
 
-/** A Secret that registers nothing, and why. */
+/** An invalid registration Secret. */
 export interface Refusal {
   secret: KubeObject;
   error: QuorateError;
@@ -24,10 +24,7 @@ export interface Registrations {
   refused: Refusal[];
 }
 
-/**
- * What the Secrets register. Of two with one id the older one counts, so that a new mistake takes nothing away from
- * what works. Pure.
- */
+/** Of two Secrets with the same ID the older wins, so that a new mistake breaks nothing. Pure. */
 export function registrationsOf(secrets: readonly KubeObject[], homeId: string): Registrations {
   const registered = new Map<string, Registration>();
   const owners = new Map<string, string>([[homeId, 'the Kubernetes cluster that Quorate runs in']]);
@@ -56,7 +53,7 @@ function byAge({ metadata: one }: KubeObject, { metadata: other }: KubeObject): 
 function read({ metadata, data }: KubeObject): Registration {
   const id = metadata.labels?.[registrationLabel] ?? '';
   if (!kubeIdPattern.test(id)) {
-    const detail = `the label ${registrationLabel} is no id: use lower-case letters, digits and dashes`;
+    const detail = `the label ${registrationLabel} is not a valid ID: use lower-case letters, digits and dashes`;
     throw new QuorateError('KUBE_REGISTRATION', detail);
   }
   const encoded = (data as Record<string, unknown> | undefined)?.[kubeconfigKey];

@@ -9,15 +9,15 @@ import { type Refusal, type Registration, registrationLabel, registrationsOf } f
 export interface ServeOptions {
   /** The Kubernetes cluster that this process runs in. */
   home: WatchableKube;
-  /** Where in it the Secrets are that register others; without it there are no others. */
+  /** The namespace of the registration Secrets. Without it, only `home` is managed. */
   namespace: string | undefined;
-  /** Those that are served at present, by id; kept here. */
+  /** The currently managed clusters by ID. `serveKubes` updates it. */
   present: Map<string, WatchableKube>;
-  /** Connects to a registered one; closed here. */
+  /** `serveKubes` closes the connection. */
   connect(registration: Registration): WatchableKube;
-  /** Works for one kube until the signal is aborted. */
+  /** Manages one Kubernetes cluster until the signal is aborted. */
   serve(kube: WatchableKube, log: Log, signal: AbortSignal): Promise<void>;
-  /** Told of each Secret that cannot be used, once for as long as the Secret and the reason stay the same. */
+  /** Called once per invalid Secret and reason. */
   refused?(refusal: Refusal): Promise<void>;
   log: Log;
   signal: AbortSignal;
@@ -26,24 +26,21 @@ export interface ServeOptions {
 const retry = { baseMs: 1000, capMs: 60_000 };
 
 /**
- * Serves the kube at home and each registered one, every one by itself: what happens to one is no matter of the
- * others. A kube that is registered is served within seconds, one whose kubeconfig changes is served anew with it, and
- * one that is no longer registered is left alone. An error of the one at home ends everything and is thrown; after an
- * error of a registered one it is tried again, with growing delays.
+ * Manages the home cluster and each registered one independently. New, changed and removed registrations take effect
+ * within seconds. An error of the home cluster is fatal. A registered cluster is retried with backoff.
  */
 export async function serveKubes(options: ServeOptions): Promise<void> {
   const { home, present, log } = options;
   const stop = new AbortController();
   const signal = AbortSignal.any([options.signal, stop.signal]);
   const others = serveRegistered({ ...options, signal });
-  // One that fails ends the other; both have ended before the caller closes what they use.
+  // A failure of either stops the other. Both finish before the caller closes their resources.
   present.set(home.id, home);
   const running = [options.serve(home, log.child({ kube: home.id }), signal), others];
   await Promise.all(running.map((each) => each.catch((error) => stop.abort(error))));
   if (!options.signal.aborted) throw stop.signal.reason;
 }
 
-/** One registered kube that is served. */
 interface Served {
   kubeconfig: string;
   stop: AbortController;
@@ -56,7 +53,7 @@ async function serveRegistered(options: ServeOptions): Promise<void> {
   const secrets = new Map<string, KubeObject>();
   const served = new Map<string, Served>();
   const ending = new Set<Promise<void>>();
-  /** What was told of the Secrets that cannot be used. */
+  /** The invalid Secrets that were already reported. */
   let told = new Set<string>();
 
   const end = (id: string): Promise<void> | undefined => {
@@ -73,7 +70,7 @@ async function serveRegistered(options: ServeOptions): Promise<void> {
     const one = log.child({ kube: id });
     const run = async () => {
       await ended;
-      one.info({}, 'serving a registered kube');
+      one.info({}, 'managing a registered Kubernetes cluster');
       await serveUntilStopped(options, registration, one, AbortSignal.any([signal, stopOne.signal]));
     };
     const running = run().finally(() => ending.delete(running));
@@ -85,7 +82,7 @@ async function serveRegistered(options: ServeOptions): Promise<void> {
     const { registered, refused } = registrationsOf([...secrets.values()], home.id);
     for (const id of [...served.keys()]) {
       if (registered.has(id)) continue;
-      log.info({ kube: id }, 'a kube is registered no more');
+      log.info({ kube: id }, 'a Kubernetes cluster is no longer registered');
       void end(id);
     }
     for (const registration of registered.values()) {
@@ -98,11 +95,14 @@ async function serveRegistered(options: ServeOptions): Promise<void> {
   const tell = (refusal: Refusal): void => {
     const { secret, error } = refusal;
     const { code, help } = error;
-    log.error({ secret: secret.metadata.name, code, help, reason: messageOf(error) }, 'a kube is not served');
+    log.error(
+      { secret: secret.metadata.name, code, help, reason: messageOf(error) },
+      'a registration Secret is invalid',
+    );
     options.refused?.(refusal).catch((problem) => {
       log.warn(
         { secret: secret.metadata.name, reason: messageOf(problem) },
-        'its Secret could not be told so',
+        'cannot report the error on that Secret',
       );
     });
   };
@@ -124,7 +124,6 @@ async function serveRegistered(options: ServeOptions): Promise<void> {
 const newsOf = ({ secret: { metadata }, error }: Refusal): string =>
   `${metadata.uid}/${metadata.resourceVersion}/${messageOf(error)}`;
 
-/** Serves one kube, again and again after errors, until the signal is aborted. */
 async function serveUntilStopped(
   { connect, serve, present }: ServeOptions,
   registration: Registration,
@@ -141,12 +140,12 @@ async function serveUntilStopped(
     } catch (error) {
       const { code, help } = error as Partial<QuorateError>;
       if (!signal.aborted)
-        log.error({ code, help, reason: messageOf(error) }, 'a kube could not be served; trying again');
+        log.error({ code, help, reason: messageOf(error) }, 'cannot manage a Kubernetes cluster; retrying');
     } finally {
       present.delete(registration.id);
       await kube?.close();
     }
-    // One that was served for longer than the longest delay had come back.
+    // Reset the backoff after a stable period.
     if (performance.now() - startedMs > retry.capMs) attempt = 0;
     await wait(backoffMs(attempt++, retry), signal);
   }

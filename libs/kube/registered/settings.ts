@@ -2,7 +2,7 @@ import type { Settings } from '../../service/config.ts';
 import { connectKube } from '../client.ts';
 import type { ServeOptions } from './serve.ts';
 
-/** The kubes that the settings speak of: the one at home, and how to reach those that are registered there. */
+/** The home cluster, and how to connect to registered ones. */
 export function kubesOf(config: Settings): Pick<ServeOptions, 'home' | 'namespace' | 'present' | 'connect'> {
   const common = {
     namespaces: config.QUORATE_NAMESPACES,
