@@ -102,6 +102,7 @@ const literals: Record<string, string[]> = {
     `--file=backup/${postgres.backupName} --directory=${postgres.restoredFolder}\n`,
     `truncate -s ${fileBytes} `,
   ],
+  'postgres/pod/pre-stop.sh': [postgres.programs, `--username=${ownRole} `],
   'postgres/pod/readiness.sh': [postgres.programs, `as ${ownRole} `, postgresRole, `'${upgradeName}%'`],
   'postgres/pod/upgrade-finish.sh': [
     `touch ${postgres.againFile}\n`,

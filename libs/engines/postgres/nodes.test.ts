@@ -7,6 +7,7 @@ import { simulatedNode } from '../../members/simulator/node.ts';
 import { addNodes } from '../../members/testing/node-loss.ts';
 import { storyWith } from '../../members/testing/scenario.ts';
 import type { Engine } from '../../reconciler/contract.ts';
+import { decide } from '../../reconciler/decide.ts';
 import { engine as postgres } from './index.ts';
 import { postgresResource, postgresSpec } from './resource.ts';
 import { postgresLikeness } from './simulator/simulator.ts';
@@ -63,7 +64,7 @@ test('a NotReady node is waited for as long as the spec says; then its member is
 test('the only member that has the data is never replaced, and the status says why', async () => {
   const story = await onFourNodes({ members: 1 });
   story.machines.delete('node1');
-  await story.degraded(/node1, which is deleted, and it is not replaced: it is the primary/);
+  await story.degraded(/node1, which is deleted, but it is not replaced: it is the primary/);
   assert.deepEqual(story.setAside(), []);
 });
 
@@ -84,6 +85,22 @@ test('a cordon moves the primary, and deletes no pod', async () => {
   for (const name of ['node1', 'node2']) story.machines.cordon(name);
   await story.settle();
   assert.deepEqual([story.primary(), uids()], ['example-3', before]);
+});
+
+test('an eviction that arrives before the cordon is handled is a switchover, not a failover', async () => {
+  const story = await onFourNodes();
+  const key = { engine: 'postgres', namespace: 'default', name: 'example' };
+  const { kube } = story.node;
+  const resource = await kube.get(resourceTypeOf(postgresResource), key.namespace, key.name);
+  const planWithGrace = async (seconds: number) => {
+    const deletionTimestamp = new Date(story.nowMs() + seconds * 1000).toISOString();
+    Object.assign(story.pods()[0]?.metadata ?? assert.fail(), { deletionTimestamp });
+    const facts = await story.engine.observe({ key, kube, resource, signal: AbortSignal.timeout(60_000) });
+    return decide(story.engine, { spec: resource?.['spec'], deleting: false, facts, nowMs: story.nowMs() })
+      .plan;
+  };
+  assert.equal((await planWithGrace(120)).reason, 'Switchover');
+  assert.notEqual((await planWithGrace(1)).reason, 'Switchover');
 });
 
 test('a primary that is to be replaced hands over first', async () => {
@@ -123,7 +140,7 @@ test('the status names a node that has the primary and the replica that a failov
       {
         type: 'SurvivesNodeLoss',
         status: 'False',
-        message: 'it stops with the loss of node node1 (example-1, example-2)',
+        message: 'the cluster becomes unavailable if it loses node node1 (example-1, example-2)',
       },
     ],
   });

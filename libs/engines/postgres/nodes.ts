@@ -1,7 +1,8 @@
 import type { Situation } from '../../members/index.ts';
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
-import { staying, whyLeaving } from '../../members/nodes/state.ts';
+import { staying, whySwitchOver } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
+import { preStopSeconds } from './pod/probes.ts';
 import { handOver } from './steps/plan.ts';
 import { copying, isLeading, type World } from './topology.ts';
 
@@ -28,7 +29,7 @@ export const switchover: Situation<World> = {
   reason: 'Switchover',
   decide(world) {
     const { primary, notes } = world;
-    const because = whyLeaving(world, primary?.pod);
+    const because = primary?.pod && whySwitchOver(world, primary.pod, preStopSeconds);
     const [heir] = staying(world, copying(world));
     if (!because || !heir || !isLeading(primary) || notes?.successor || !canFailOver(world, []))
       return undefined;

@@ -7,7 +7,7 @@ import { ownRole } from './account.ts';
 import { configText } from './config.ts';
 import type { PostgresSaid } from './facts.ts';
 import { clientPort, dataFolder, passwordFile, tlsFolder } from './pod/files.ts';
-import { livenessProbe, readinessProbe } from './pod/probes.ts';
+import { livenessProbe, preStop, readinessProbe } from './pod/probes.ts';
 import { asPostgres, begin, unpack } from './pod/start.ts';
 import { tie } from './replication.ts';
 import { mostMembers, type PostgresSpec, postgresResource } from './resource.ts';
@@ -103,6 +103,7 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
       failureThreshold: 1_000_000,
     },
     livenessProbe,
+    beforeEnd: preStop,
     // It writes all that it has in memory before it ends.
     endsWithinSeconds: 120,
   };

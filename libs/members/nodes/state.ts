@@ -32,6 +32,13 @@ export function whyLeaving(world: Seen, pod: PodFact | undefined): string | unde
   return isCordoned(world, pod) ? `its node ${hostOf(world, pod)} is cordoned` : undefined;
 }
 
+/** Why a primary should switch over. A terminating one can do so while its `preStop` hook waits. */
+export function whySwitchOver(world: World, pod: PodFact, preStopSeconds: number): string | undefined {
+  if (!pod.deleting) return whyLeaving(world, pod);
+  const hasTime = pod.hasPreStop && (pod.endsByMs ?? 0) - world.nowMs > preStopSeconds * 1000;
+  return hasTime ? 'its pod is terminating' : undefined;
+}
+
 /** Those of these members that a switchover may choose. */
 export const staying = <Member extends { pod: PodFact | undefined }>(
   world: Seen,

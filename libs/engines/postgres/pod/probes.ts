@@ -13,3 +13,14 @@ export const livenessProbe = {
   timeoutSeconds: 10,
   failureThreshold: 2,
 };
+
+/** How long a terminating primary waits for its switchover. */
+export const preStopSeconds = 10;
+
+export const preStop = [
+  'sh',
+  '-c',
+  script('libs/engines/postgres/pod/pre-stop.sh'),
+  'pre-stop',
+  String(preStopSeconds),
+];

@@ -44,6 +44,11 @@ export const leaderOutdated: Situation<World> = {
   },
 };
 
+/** A terminating primary shuts down as soon as its replicas are detached, before one of them is promoted. */
+const isPlanned = ({ primary, notes }: World): boolean =>
+  isLeading(primary) ||
+  (notes?.leader?.heir !== undefined && primary?.pod?.deleting === true && primary.pod.hasPreStop === true);
+
 /** The primary is lost, or hands over because it is to restart. */
 export const takingOver: Situation<World> = {
   reason: 'PrimaryLost',
@@ -70,14 +75,14 @@ export const takingOver: Situation<World> = {
       const why = `${name} goes on leading: ${heirs}`;
       return { message: why, steps: noteLeader(world, { name, ...rest }, why), requeueAfterMs: 100 };
     }
-    const cause = isHandingOver ? 'is to restart' : 'is lost';
+    const cause = isPlanned(world) ? 'is to restart' : 'is lost';
     const attached = heirs.filter((server) => !isSettled(server));
     if (attached.length > 0) {
       const why = `${name} ${cause}: nobody copies it any more, so that it confirms nothing`;
       return {
         message: why,
         about: [name],
-        steps: attached.map((server) => turnAway(server, why)),
+        steps: attached.map((server) => turnAway(server, `detaching ${server.name} to fence ${name}`)),
         requeueAfterMs: 100,
       };
     }
@@ -88,7 +93,7 @@ export const takingOver: Situation<World> = {
 /** The same as planned, which no alert should take for a loss. */
 export const handingOver: Situation<World> = {
   reason: 'Switchover',
-  decide: (world) => (isLeading(world.primary) ? takingOver.decide(world) : undefined),
+  decide: (world) => (isPlanned(world) ? takingOver.decide(world) : undefined),
 };
 
 /** The one that has most has all that was confirmed. */
