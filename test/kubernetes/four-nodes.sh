@@ -10,7 +10,9 @@ kube=$(cd "$1" && pwd) || exit 2
 shift
 . "$(dirname "$0")/run.sh"
 
-APISERVER_FLAGS=$audit_flags "$kube/up.sh" >/dev/null
+# A kubelet exits if containerd is not initialized yet, and nothing on these nodes restarts it.
+start() { APISERVER_FLAGS=$audit_flags "$kube/up.sh" >/dev/null; }
+start || start
 took 'start'
 
 export KUBE_NODE_SCRIPT=$kube/node.sh
