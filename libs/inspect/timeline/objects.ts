@@ -78,7 +78,9 @@ function begun({ data, type }: EventEnvelope): Difference[] {
 function meaningful(before: KubeObject, after: KubeObject): Difference[] {
   const found = differences(withoutConditions(before), withoutConditions(after));
   return [...turned(conditionsOf(before), conditionsOf(after)), ...found].flatMap((difference) => {
-    if (difference.path.at(-1) === 'deletionTimestamp') return [{ path: ['deletion'], after: 'asked for' }];
+    if (difference.path.at(-1) === 'deletionTimestamp')
+      // The kubelet changes the timestamp once more when the containers have stopped.
+      return difference.before === undefined ? [{ path: ['deletion'], after: 'asked for' }] : [];
     return difference.path.some(isRestless) ? [] : [difference];
   });
 }
