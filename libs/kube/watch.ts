@@ -9,8 +9,8 @@ import { apiVersionOf, type KubeObject, type ResourceType } from './object.ts';
 import { type Labels, pathOf } from './path.ts';
 
 /**
- * What a watch tells. `listing` comes before every (re)list: whatever the caller reads elsewhere now is older
- * than the list. `listed` is everything there is, from which the caller sees what vanished meanwhile.
+ * `listing` precedes every list, so anything that the caller reads then is older than the list. `listed` has all
+ * objects, from which the caller detects deletions.
  */
 export type Change =
   | { type: 'listing' }
@@ -20,34 +20,31 @@ export type Change =
 export interface WatchOptions {
   kube: WatchableKube;
   type: ResourceType;
-  /** Of all namespaces without it. */
+  /** Defaults to all namespaces. */
   namespace?: string;
   /** Only objects with all these labels. */
   labels?: Labels;
   log: Log;
   signal: AbortSignal;
   /**
-   * A watch that says nothing for so long is given up, in milliseconds. The server is asked to end every watch
-   * after five sixths of this, so only a broken one stays silent. One that is cut after a third of this in
-   * silence counts as ended in order.
+   * A watch that is silent for this long is broken, because the server is asked to end it after five sixths of this. A
+   * disconnect after a third of this counts as a normal end.
    */
   silenceMs?: number;
-  /** Where to tell that the API cannot be reached; for watches of one kube that share one outage. */
+  /** Lets all watches of one API server log a single outage. */
   outage?: Outage;
   random?: () => number;
 }
 
 const retry = { baseMs: 200, capMs: 10_000 };
 
-/** A watch that stood for so long works: the outage, if there was one, is over. */
+/** A watch that has lasted this long ends the outage. */
 const settledMs = 1000;
 
 /**
- * Follows all objects of a kind, for ever: lists, watches from there, and lists again after every error, after
- * a 410 (history no longer kept) and after silence, with growing delays. A watch that ends in time needs no list,
- * even if it told nothing: the next one begins at the last version heard of, and is told all that happened since.
- * Changes of one object come in order; the next one is read only when the caller asks for it. Ends, without an
- * error, when the signal is aborted.
+ * Lists and watches a kind until the signal is aborted. It lists again, with backoff, after an error, a 410 or silence.
+ * A watch that ends normally resumes from the last resourceVersion. Changes of an object are in order, with
+ * backpressure.
  */
 export async function* watchObjects(options: WatchOptions): AsyncGenerator<Change, void> {
   const { kube, type, namespace, labels, log, signal, silenceMs = 60_000, random = Math.random } = options;
@@ -73,7 +70,7 @@ export async function* watchObjects(options: WatchOptions): AsyncGenerator<Chang
       const stream = await kube.openWatch(type, {
         ...selector,
         resourceVersion: version,
-        // The same for all: watches that begin anew together cost far less than each on its own.
+        // No jitter: watches that restart together share their wake-ups.
         timeoutSeconds: Math.max(1, Math.floor((silenceMs * 5) / 6000)),
         signal: AbortSignal.any([signal, end.signal]),
       });
@@ -95,15 +92,15 @@ export async function* watchObjects(options: WatchOptions): AsyncGenerator<Chang
       if (signal.aborted) return;
       version = undefined;
       if (isError(error, 'KUBE_UNREACHABLE')) outage.begin(messageOf(error));
-      // That history is dropped now and then is how the API works; only a 410 right after a list is not.
+      // A 410 is normal, except right after a list.
       else if (!isError(error, 'KUBE_GONE') || failures > 0) refusal.begin(messageOf(error));
       delayMs = backoffMs(failures++, retry, random);
     } finally {
       clearTimeout(settled);
-      // Also when the caller asks for no more: the connection must not outlive the loop.
+      // Also if the caller stops iterating.
       end.abort();
     }
-    // Only now: a watch that broke must not count as settled while the next one is waited for.
+    // Wait only here, so that a broken watch does not count as settled during the backoff.
     if (delayMs > 0) await wait(delayMs, signal);
   }
 }
@@ -120,7 +117,7 @@ const eventTypes: Record<string, WatchEvent['type']> = {
   BOOKMARK: 'bookmark',
 };
 
-/** The events of a stream. Only the time in which we wait for the server counts as silence. */
+/** Only time spent waiting for the server counts as silence. */
 async function* eventsOf(
   stream: AsyncIterable<Uint8Array>,
   type: ResourceType,
@@ -135,7 +132,7 @@ async function* eventsOf(
     try {
       next = await lines.next();
     } catch (error) {
-      // So a proxy ends a quiet connection. If the server is gone instead, the next watch finds that.
+      // Proxies close idle connections like this. If the server is down, the next watch finds out.
       if (!end.signal.aborted && performance.now() - sinceMs >= silenceMs / 3) return;
       const cause = end.signal.aborted ? new Error(`silent for ${silenceMs} ms`) : error;
       throw unreachable(watchOf(type), cause);
@@ -147,14 +144,14 @@ async function* eventsOf(
   }
 }
 
-/** Reads one line of a watch; throws the error that an ERROR event stands for. */
+/** Throws for an ERROR event. */
 function readEvent(line: string, type: ResourceType): WatchEvent {
   let event: { type?: unknown; object?: Partial<KubeObject> & { code?: unknown } };
   try {
     event = JSON.parse(line);
   } catch {
     // The parser's message quotes the line, which may be anything, a Secret's data too.
-    throw unreachable(watchOf(type), new Error('a line that is no JSON'));
+    throw unreachable(watchOf(type), new Error('a line is not JSON'));
   }
   if (event.type === 'ERROR') {
     const status = Number(event.object?.code ?? 500);
@@ -162,7 +159,7 @@ function readEvent(line: string, type: ResourceType): WatchEvent {
   }
   const known = typeof event.type === 'string' ? eventTypes[event.type] : undefined;
   if (known === undefined || typeof event.object?.metadata?.resourceVersion !== 'string') {
-    throw unreachable(watchOf(type), new Error('a line that is no watch event'));
+    throw unreachable(watchOf(type), new Error('a line is not a watch event'));
   }
   // An older API server may serve the kind in an older version of the same shape.
   return { type: known, object: { ...(event.object as KubeObject), apiVersion: apiVersionOf(type) } };

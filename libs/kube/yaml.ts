@@ -51,7 +51,7 @@ function expandedSize(contents: unknown): number {
 /** More than fit into any object of the Kubernetes API. */
 const mostValues = 1_000_000;
 
-/** The value of a parsed document. Throws where its aliases lead nowhere, or to too much. */
+/** Throws if an alias is unresolved, or expands too far. */
 export function jsonOf(document: Document): unknown {
   if (expandedSize(document.contents) > mostValues)
     throw new Error(`its aliases expand to more than ${mostValues} values`);

@@ -6,26 +6,26 @@ import { refusalOf } from './redis.ts';
 import type { Outcome } from './run.ts';
 import type { TaskData } from './task.ts';
 
-/** What BullMQ's worker does not do by itself. */
+/** Additions to BullMQ's worker. */
 
-/** How long to wait after an error of Redis before it is asked for the next task. */
+/** The delay after a Redis error. */
 export const retryDelayMs = 500;
 
-/** BullMQ leaves its marker after every task that it hands out, and would ask twice more to learn that none waits. */
+/** BullMQ leaves its marker after each task, and would need two more requests to learn that the queue is empty. */
 const unmark = `
 if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end
 redis.call('DEL', KEYS[2])
 return 1`;
 
 export interface Surroundings {
-  /** The outage of a Redis that answers, and refuses. */
+  /** For a Redis that responds, but rejects writes. */
   refused: Outage;
   stopping: AbortSignal;
   /** The connection that BullMQ was given. */
   redis: Redis;
 }
 
-/** Waits after every error of Redis, and says when one that has refused does so no more. */
+/** Backs off after Redis errors, and reports when Redis accepts writes again. */
 export class PatientWorker extends Worker<TaskData, Outcome> {
   readonly #around: Surroundings;
 
@@ -39,14 +39,14 @@ export class PatientWorker extends Worker<TaskData, Outcome> {
     this.#around = around;
   }
 
-  /** After a refusal BullMQ would ask again at once. To it, a Redis that refuses is an empty queue. */
+  /** BullMQ would retry a rejection immediately, so it is reported as an empty queue. */
   protected override async moveToActive(token: string, name?: string): Promise<Job<TaskData, Outcome>> {
     const { refused } = this.#around;
     try {
       const [job, isDrained] = await Promise.all([super.moveToActive(token, name), this.#unmark()]);
-      // To be handed no task tells BullMQ to wait for the next marker.
+      // Without a task, BullMQ waits for the next marker.
       if (isDrained) await this.nextJobFromJobData();
-      // A task would prove nothing: a full Redis lets a script write that has first removed something.
+      // A task proves nothing: a full Redis allows writes in a script that has first deleted something.
       if (job === undefined) refused.end();
       return job;
     } catch (error) {
@@ -56,21 +56,21 @@ export class PatientWorker extends Worker<TaskData, Outcome> {
     }
   }
 
-  /** Whether no task waits. That only saves requests, so a failure counts as no. */
+  /** Whether the queue is empty. This only saves requests, so a failure returns false. */
   async #unmark(): Promise<boolean> {
-    // Behind BullMQ's request, and still in the same write.
+    // Queued after BullMQ's request, in the same socket write.
     await new Promise((resolve) => process.nextTick(resolve));
     const { redis } = this.#around;
     return (await redis.eval(unmark, 2, this.toKey('wait'), this.toKey('marker')).catch(() => 0)) === 1;
   }
 
-  /** Ends early at `close`. BullMQ asks for no certain delay where it waits for tasks and that fails. */
+  /** Ends early on `close`. BullMQ passes no delay after a failed blocking wait. */
   override delay(delayMs = retryDelayMs): Promise<void> {
     return wait(delayMs, this.#around.stopping);
   }
 }
 
-/** Begins the outage, in the words of Redis, where it has refused something. Whether it has. */
+/** Starts the outage if Redis rejected a command, and returns whether it did. */
 export function tellRefusal(refused: Outage, error: unknown): boolean {
   const refusal = refusalOf(error);
   if (refusal !== undefined) refused.begin(refusal);

@@ -9,18 +9,17 @@ import type { Outcome } from './run.ts';
 import { addTask, type TaskData, type TaskQueue } from './task.ts';
 
 /**
- * When each key is due to run again, by the clock of Redis. It gets its task only then: BullMQ's delayed tasks cost more, and go by
- * the clocks of workers. A key stays due until a run of it has ended, so nothing is lost with a worker.
+ * Requeue times, by Redis' clock. A key gets its task only when it is due, because BullMQ's delayed tasks cost more and
+ * use the workers' clocks. A key stays due until its run has finished, so a dying worker loses nothing.
  */
 
-/** How often to ask at least. So late a key may be, if the worker is gone that has noted it. */
+/** The longest polling interval. A key is this late at most if the worker that scheduled it has died. */
 const askEveryMs = 5000;
 /** Delays end at multiples of this, so that those of many keys share a wake-up. */
 const stepMs = 100;
-/** How many keys are asked for at once. */
 const pageSize = 1000;
 
-/** Only for who still has the lock: a note that was held up on its way must not replace that of a later run. */
+/** Requires the lock, so that a delayed write cannot overwrite that of a later run. */
 const note = `${nowByRedis}
 if redis.call('GET', KEYS[4]) ~= ARGV[1] then return end
 if not ARGV[3] then return redis.call('ZREM', KEYS[1], ARGV[2]) end
@@ -29,7 +28,7 @@ if not ARGV[4] then return end
 redis.call('HSET', KEYS[3], ARGV[2], ARGV[4])
 redis.call('ZADD', KEYS[2], nowMs + string.match(ARGV[4], '^%d+'), ARGV[2])`;
 
-/** Takes the keys that are due, and says how long it is until the next. */
+/** Takes the due keys, and returns the time until the next. */
 const take = `${nowByRedis}
 local keys = redis.call('ZRANGEBYSCORE', KEYS[1], '-inf', nowMs, 'LIMIT', 0, ${pageSize})
 for _, key in ipairs(keys) do redis.call('ZADD', KEYS[1], nowMs + ${dueAgainMs}, key) end
@@ -39,18 +38,21 @@ return { #first > 0 and first[2] - nowMs or ${askEveryMs}, keys }`;
 const ensure = `${nowByRedis}
 redis.call('ZADD', KEYS[1], 'NX', nowMs, ARGV[1])`;
 
-/** A key that is not due at any time is so now. */
+/** Makes an unscheduled key due now. */
 export async function ensureDue(redis: Redis, kube: string, key: string): Promise<void> {
   await redis.eval(ensure, 1, keysOf(kube).due, key);
 }
 
 export interface Clock {
-  /** Notes when the key of a task runs again, and its looks until then; without a time, only an event will wake it. Rejects as Redis does. */
+  /**
+   * Schedules the key's next run and its health polls. Without a time, only an event triggers it. Rejects on Redis
+   * errors.
+   */
   noteDue(running: Job<TaskData>, outcome: Outcome): Promise<void>;
   ended: Promise<void>;
 }
 
-/** Gives a task to each key that is due, until the signal is aborted. Of all workers, the first to ask gets a key. */
+/** Queues a task for each due key until the signal is aborted. Workers compete for the keys. */
 export function startClock(options: {
   redis: Redis;
   queue: TaskQueue;
@@ -73,8 +75,8 @@ export function startClock(options: {
         await Promise.all(keys.map((key) => addTask(queue, key)));
         ringAfter(nextMs);
       } catch (error) {
-        // Redis is away or refuses, which the worker says. What was due stays so.
-        log.debug({ reason: messageOf(error) }, 'keys that are due got no tasks');
+        // The worker logs Redis outages. The keys stay due.
+        log.debug({ reason: messageOf(error) }, 'due keys were not queued');
       }
       await rung;
     }
@@ -90,7 +92,7 @@ export function startClock(options: {
   };
 }
 
-/** Rings at the earliest of the times that it was set to since it was wound, or when the signal is aborted. */
+/** Fires at the earliest time set since the last reset, or on abort. */
 function createAlarm(signal: AbortSignal) {
   let atMs = Number.POSITIVE_INFINITY;
   let timer: NodeJS.Timeout | undefined;

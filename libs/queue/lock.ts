@@ -1,21 +1,21 @@
-/** The lock of one run, which says when it can no longer be trusted. */
+/** The lock of one run. Its signal is aborted when it may have expired. */
 export interface Lock {
   readonly signal: AbortSignal;
   /** The run is no longer wanted. */
   abort(reason: string): void;
-  /** Throws the reason when the lock cannot be trusted right now, even where a timer is late. */
+  /** Throws if the lock may have expired, even if its timer is late. */
   check(): void;
   /** Ends the renewals and the watch. */
   stop(): void;
 }
 
-/** What Redis has said to a renewal; `unknown` after an error. */
+/** `unknown` after an error. */
 export type Renewal = 'renewed' | 'lost' | 'unknown';
 
 /**
- * Renews the lock after each quarter of its duration, and aborts when that has not succeeded for three quarters. Redis lets
- * go of it after the whole, counted from no earlier than `takenAtMs` (of `performance.now()`), and only then may another
- * worker begin: the last quarter is what the aborted run has to stop what it is doing. `renew` never rejects.
+ * Renews the lock every quarter of its duration, and aborts after three quarters without success. Redis expires it
+ * after the full duration, counted from `takenAtMs` (`performance.now()`) at the earliest. So an aborted run has the
+ * last quarter to stop. `renew` never rejects.
  */
 export function holdLock(durationMs: number, takenAtMs: number, renew: () => Promise<Renewal>): Lock {
   const controller = new AbortController();
@@ -44,7 +44,7 @@ export function holdLock(durationMs: number, takenAtMs: number, renew: () => Pro
     abortIfLate();
     if (isStopped) return;
     tendAfter(durationMs / 4);
-    // Requests wait for a Redis that is away, and would pile up.
+    // Requests would pile up while Redis is down.
     if (isRenewing) return;
     isRenewing = true;
     const sentAtMs = performance.now();

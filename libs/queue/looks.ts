@@ -6,35 +6,35 @@ import { keysOf, nowByRedis } from './redis.ts';
 import { addTask, type TaskQueue, type Wake, wakeKey } from './task.ts';
 
 /**
- * Looks at keys between their runs. A look changes nothing, so it needs neither a task nor a lock, which would cost more than it
- * does. It stays noted until the next run begins: what one misses because its worker dies, the next one finds.
+ * Health polls between runs. A poll changes nothing, so it needs no task or lock, which would cost more than the poll.
+ * It stays scheduled until the next run starts, so it survives a dying worker.
  */
 
-/** How often to look, in milliseconds, and what to tell each look: plain JSON, and little of it. */
+/** The interval, and a small JSON value that each poll receives. */
 export interface Look {
   everyMs: number;
   note: unknown;
 }
 
-/** What a look has found: nothing; what wakes the key; or that it cannot tell, so that the key runs as if its delay were over. */
+/** No change, a trigger, or `unknown`, which runs the key as if it were due. */
 export type Looked = 'same' | Wake | 'unknown';
 
 export type LookHandler = (key: string, note: unknown, signal: AbortSignal) => Promise<Looked>;
 
-/** How often to ask at least whether there are new looks. So a first one may be this late, if it is due sooner. */
+/** The longest interval between checks for new polls. A first poll may be this late. */
 const askEveryMs = 2000;
-/** No more begin together: events that come meanwhile wait for them at each of their steps. */
+/** Larger batches would delay event handling. */
 const mostAtOnce = 10;
-/** No looks are closer together, whatever a run has asked for. */
+/** The minimum polling interval. */
 const shortestMs = 100;
 
-/** A look as Redis keeps it. The period comes first, so that a script need not read the note. */
+/** The interval comes first, so that scripts need not parse the rest. */
 export const textOf = ({ everyMs, note }: Look): string =>
   `${Math.max(shortestMs, Math.round(everyMs))} ${JSON.stringify(note ?? null)}`;
 
 /**
- * Takes up to so many looks, notes when each is due again, and says how long it is until the next. Where one is due, others come
- * along that have half of their wait behind them: one wake-up for many is much cheaper, and from then on they are due together.
+ * Takes a batch of polls, reschedules them, and returns the time until the next. Polls that are halfway due join the
+ * batch, so that they share wake-ups from then on.
  */
 const take = `${nowByRedis}
 local first = redis.call('ZRANGE', KEYS[1], 0, ARGV[1] - 1, 'WITHSCORES')
@@ -53,7 +53,7 @@ if #first > 0 and tonumber(first[2]) <= nowMs then
 end
 return { #first > 0 and first[2] - nowMs or tonumber(ARGV[2]), taken }`;
 
-/** Makes the looks that are due, so many at once, until the signal is aborted. Of all workers, the first to ask gets one. */
+/** Runs due polls until the signal is aborted. Workers compete for them. */
 export async function lookForEver(
   options: {
     redis: Redis;
@@ -67,7 +67,7 @@ export async function lookForEver(
 ): Promise<void> {
   const { redis, queue, kube, concurrency, log, signal } = options;
   const { looks, notes } = keysOf(kube);
-  /** Each has a signal of its own: what is hung on one that lasts as long as the process is slow to be collected. */
+  /** Each has its own signal, because listeners on a long-lived signal are slow to be collected. */
   const running = new Map<string, { stop: AbortController; ended: Promise<void> }>();
   const ends = () => [...running.values()].map(({ ended }) => ended);
   signal.addEventListener('abort', () => {
@@ -80,13 +80,13 @@ export async function lookForEver(
       looked = await handler(key, JSON.parse(note), own);
     } catch (error) {
       if (own.aborted) return;
-      log.warn({ key, reason: messageOf(error) }, 'a look failed; the key runs instead');
+      log.warn({ key, reason: messageOf(error) }, 'a health poll failed; reconciling instead');
     }
     if (looked === 'unknown') await addTask(queue, key);
     else if (looked !== 'same') await wakeKey({ redis, queue, kube }, key, looked);
   }
-  // Redis is away or refuses, which the worker says. The next look finds the same.
-  const putOff = (error: unknown) => log.debug({ reason: messageOf(error) }, 'a look was put off');
+  // The worker logs Redis outages. The next poll detects the same change.
+  const putOff = (error: unknown) => log.debug({ reason: messageOf(error) }, 'a health poll was postponed');
 
   while (!signal.aborted) {
     let delayMs = askEveryMs;
@@ -110,7 +110,7 @@ export async function lookForEver(
     } catch (error) {
       putOff(error);
     }
-    // Not too early by a millisecond, which would take one more request.
+    // Waking a millisecond early would cost another request.
     if (delayMs > 0) await wait(Math.min(delayMs + 2, nextTickMs(askEveryMs)), signal);
     if (running.size >= concurrency) await Promise.race(ends());
   }

@@ -4,40 +4,39 @@ import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import type { ServerAccess } from '../service/access.ts';
 import { backoffMs } from '../service/backoff.ts';
 
-/** The BullMQ queue of a kube: one each, so that a kube that cannot be reached holds up no other. */
+/** One queue per Kubernetes cluster, so that an unreachable one delays no other. */
 export function queueName(kube: string): string {
   return `reconcile-${kube}`;
 }
 
-/** Where the names of BullMQ's keys begin. */
 export const queuePrefix = 'quorate';
 
-/** The names of our own keys in Redis; whatever is in them may be lost at any time. */
+/** Quorate's own Redis keys. Their content may be lost at any time. */
 export function keysOf(kube: string) {
   return {
-    /** A hash: cluster key → how often its run has failed since it last succeeded. */
+    /** A hash: cluster key → consecutive failures. */
     failures: `quorate-failures:${kube}`,
-    /** A list: what woke the cluster since its last run began, newest last. */
+    /** A list: the triggers since the last run started, newest last. */
     wokenBy: (key: string) => `quorate-woken:${kube}:${key}`,
-    /** A sorted set: cluster key, by when it is due to run again. Those that wait or run are in it, too. */
+    /** A sorted set: cluster keys by their next run. Includes waiting and running ones. */
     due: `quorate-due:${kube}`,
-    /** A sorted set: cluster key, by when it is due to be looked at. */
+    /** A sorted set: cluster keys by their next health poll. */
     looks: `quorate-looks:${kube}`,
-    /** A hash: cluster key → how often it is looked at, and what a look is told. */
+    /** A hash: cluster key → poll interval and baseline. */
     notes: `quorate-notes:${kube}`,
-    /** Which run of the server the turn of that name was last had on. */
+    /** The Redis run ID at which this periodic job last completed. */
     turn: (name: string) => `quorate-turn:${kube}:${name}`,
-    /** Exists from the end of a turn until the next one is due. */
+    /** Exists until the periodic job is due again. */
     rest: (name: string) => `quorate-rest:${kube}:${name}`,
-    /** Exists while somebody has the turn of that name. */
+    /** The lock of the periodic job. */
     claim: (name: string) => `quorate-claim:${kube}:${name}`,
   };
 }
 
-/** A key that has got a task is due again after so many milliseconds, unless a run of it ends before. */
+/** A queued key is due again after this time, unless its run finishes first. */
 export const dueAgainMs = 10_000;
 
-/** A connection that comes back by itself, for ever. */
+/** A connection that reconnects indefinitely. */
 export function openRedis(
   access: ServerAccess,
   options: Pick<RedisOptions, 'maxRetriesPerRequest' | 'enableOfflineQueue' | 'commandTimeout'>,
@@ -46,10 +45,10 @@ export function openRedis(
   const redis = new Redis(urlOf(access), {
     ...identity(access),
     connectTimeout: 2000,
-    // A server that went without a word: a connection that owes an answer for longer than any may take is given up.
+    // Detects a server that died without closing the connection.
     socketTimeout: 15_000,
     retryStrategy: (times: number) => backoffMs(times - 1, { baseMs: 100, capMs: 2000 }),
-    // After a failover the server at the other end may be a replica: the address leads to another one by now.
+    // After a failover, this server may be a replica, and the address may resolve to the new primary.
     reconnectOnError: (error: Error) => error.message.includes('READONLY'),
     ...options,
   });
@@ -60,7 +59,7 @@ export function openRedis(
   return redis;
 }
 
-/** The commands of one turn of the event loop leave in one write, which costs more than a command does. */
+/** Batches the commands of one event loop tick into one socket write. */
 function writeTogether(redis: Redis): void {
   const send = redis.sendCommand.bind(redis);
   redis.sendCommand = (...command) => {
@@ -74,12 +73,12 @@ function writeTogether(redis: Redis): void {
   };
 }
 
-/** The URL, whose user and password the library would prefer to ours. */
+/** The library would prefer the URL's credentials to the configured ones. */
 function urlOf({ url, user, password }: ServerAccess): string {
   return user === undefined && password === undefined ? url : url.replace(/\/\/.*@/, '//');
 }
 
-/** Who we are, and the encryption that `rediss://` or a certificate asks for. */
+/** Credentials, and TLS if `rediss://` or a certificate is set. */
 function identity(access: ServerAccess): Pick<RedisOptions, 'username' | 'password' | 'tls'> {
   const { url, user, password, authorityPath, certificatePath, keyPath } = access;
   const files = { ca: authorityPath, cert: certificatePath, key: keyPath };
@@ -93,8 +92,8 @@ function identity(access: ServerAccess): Pick<RedisOptions, 'username' | 'passwo
 }
 
 /**
- * The content of the files, read anew each time that it is asked for, which the library does at every connection.
- * Where one cannot be read just then it is what it was before: an error would end the connection for good.
+ * Getters that reread the files on every connect. An unreadable file keeps its last content, because an error would
+ * close the client permanently.
  */
 function renewedFiles(paths: Record<string, string | undefined>): object {
   const content: PropertyDescriptorMap = {};
@@ -105,7 +104,7 @@ function renewedFiles(paths: Record<string, string | undefined>): object {
       try {
         last = readFileSync(path);
       } catch {
-        // It is being replaced, or was taken away: the server will tell whether the old one still does.
+        // The file is being replaced, or was removed.
       }
       return last;
     };
@@ -114,7 +113,7 @@ function renewedFiles(paths: Record<string, string | undefined>): object {
   return Object.defineProperties({}, content);
 }
 
-/** The answer of Redis, or QUEUE_UNREACHABLE. */
+/** Maps errors to QUEUE_UNREACHABLE. */
 export async function answered<Answer>(request: Promise<Answer>): Promise<Answer> {
   try {
     return await request;
@@ -123,15 +122,12 @@ export async function answered<Answer>(request: Promise<Answer>): Promise<Answer
   }
 }
 
-/** What Redis said where it answered, and refused: its disk or memory is full, or it is a replica since a failover. */
+/** Redis' message if it rejected a command: its disk or memory is full, or it has become a replica. */
 export function refusalOf(error: unknown): string | undefined {
   return error instanceof Error && error.name === 'ReplyError' ? error.message : undefined;
 }
 
-/**
- * Lua that sets `nowMs`, the time by Redis' own clock. Those of the workers differ, and what one of them has noted by a
- * wrong one would outlive it.
- */
+/** Lua that sets `nowMs` from Redis' clock. A time stored by a worker with a wrong clock would outlive that worker. */
 export const nowByRedis = `
 local time = redis.call('TIME')
 local nowMs = time[1] * 1000 + math.floor(time[2] / 1000)`;
@@ -140,7 +136,7 @@ const lateness = `${nowByRedis}
 local first = redis.call('ZRANGE', KEYS[1], 0, 0, 'WITHSCORES')
 return #first > 0 and math.max(0, nowMs - first[2]) or 0`;
 
-/** For how long the first of a sorted set of times has been due, in milliseconds. */
+/** How overdue the first entry of a sorted set is. */
 export async function lateMs(redis: Redis, set: string): Promise<number> {
   return Number(await redis.eval(lateness, 1, set));
 }

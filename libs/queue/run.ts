@@ -9,39 +9,39 @@ import type { TaskData, Wake } from './task.ts';
 
 export interface Task {
   key: string;
-  /** The last events that came since the key's last run began, oldest first; empty for a requeue or a retry. */
+  /** The latest events since the last run started, oldest first. Empty for a requeue or retry. */
   wokenBy: Wake[];
-  /** How often the key has failed since it last succeeded. */
+  /** Consecutive failures. */
   failures: number;
 }
 
-/** When to run again if no event comes first, in milliseconds, and how to look at the key until then. */
+/** The requeue delay, and the health polls until then. */
 export interface Ending {
   requeueAfterMs?: number;
   look?: Look;
 }
 
 /**
- * One run of a key. It must end soon after the signal is aborted, because another worker may then begin; what
- * it returns or throws after that counts for nothing.
+ * One run of a key. It must stop soon after an abort, because another worker may then start. Its result is ignored
+ * after that.
  */
 export type TaskHandler = (task: Task, signal: AbortSignal) => Promise<Ending>;
 
-/** How a run ended, as far as the queue is concerned: when to run again if no event comes, or not at all. */
+/** When to run again, if at all. */
 export interface Outcome {
   againAfterMs?: number;
   look?: Look | undefined;
 }
 
 /**
- * How long a failing key waits. controller-runtime's default begins at 5 ms and ends at 1000 s; a pass asks
- * the Kubernetes API and every member, so ours begins later, and a person waits for it, so it ends earlier.
+ * controller-runtime uses 5 ms to 1000 s. A reconcile here queries every member, so the minimum is higher. Users wait
+ * for it, so the cap is lower.
  */
 const failureBackoff = { baseMs: 200, capMs: 30_000 };
 
 /**
- * Takes what is kept beside a task. With what woke it taken, nothing but that it is due would bring the key back if the run
- * is cut off and its worker dies then. Looks end, since the run may change what they go by.
+ * Takes the task's triggers and failure count. The key is made due again, in case the worker dies during the run. Polls
+ * stop, because the run may change their baseline.
  */
 const take = `${nowByRedis}
 redis.call('ZADD', KEYS[3], nowMs + ${dueAgainMs}, ARGV[1])
@@ -52,10 +52,7 @@ local woken = redis.call('LRANGE', KEYS[2], 0, -1)
 redis.call('DEL', KEYS[2])
 return { failures, woken }`;
 
-/**
- * Runs the handler and keeps the key's count of failures. Rejects only when the lock was lost, whatever the
- * handler said by then, or when Redis did.
- */
+/** Runs the handler and counts failures. Rejects only on a lost lock or a Redis error. */
 export async function runTask(
   context: { redis: Redis; kube: string; log: Log; random: () => number },
   data: TaskData,
@@ -86,7 +83,7 @@ export async function runTask(
   }
 }
 
-/** The task with what is kept beside it; whatever woke the key from now on belongs to its next run. */
+/** Triggers that arrive from now on belong to the next run. */
 async function takeTask(redis: Redis, kube: string, { key, wake }: TaskData): Promise<Task> {
   const keys = keysOf(kube);
   const taken = await redis.eval(
@@ -101,7 +98,7 @@ async function takeTask(redis: Redis, kube: string, { key, wake }: TaskData): Pr
   );
   const [failures, woken] = taken as [string | null, string[]];
   const wokenBy = woken.map((text): Wake => JSON.parse(text));
-  // The list may have gone with an earlier run that was killed, or with Redis.
+  // The list may have been lost with a killed run, or with Redis' data.
   if (wake !== undefined && !wokenBy.some(({ eventId }) => eventId === wake.eventId)) wokenBy.unshift(wake);
   return { key, wokenBy, failures: Number(failures ?? 0) };
 }

@@ -5,13 +5,12 @@ import { messageOf } from '../errors/catalogue.ts';
 import type { Log } from '../service/log.ts';
 import { dueAgainMs, keysOf, nowByRedis, queueName, queuePrefix } from './redis.ts';
 
-/** What woke a task, for the record; the run reads the present and not this. */
+/** What triggered a task. It is only recorded: a run reads the current state. */
 export interface Wake {
   eventId: string;
   traceparent?: string;
 }
 
-/** What BullMQ stores of a task: its key, and what made it. */
 export interface TaskData {
   key: string;
   wake?: Wake;
@@ -19,7 +18,7 @@ export interface TaskData {
 
 export type TaskQueue = Queue<TaskData>;
 
-/** BullMQ's queue on a connection of ours, which stays ours to close. */
+/** The caller closes the connection. */
 export function openQueue(redis: Redis, kube: string, log: Log): TaskQueue {
   const queue: TaskQueue = new Queue(queueName(kube), {
     connection: redis,
@@ -27,26 +26,26 @@ export function openQueue(redis: Redis, kube: string, log: Log): TaskQueue {
     // So that adding fails, rather than waits, while Redis is not there.
     skipWaitingForReady: true,
     skipVersionCheck: true,
-    // Nobody reads BullMQ's own log of what happened to tasks.
+    // BullMQ's event stream is unused.
     streams: { events: { maxLen: 100 } },
   });
-  // Errors of the connection are logged where it is opened; those of a request are its caller's.
+  // Connection errors are logged elsewhere, and request errors go to the caller.
   queue.on('error', (error) => log.debug({ reason: messageOf(error) }, 'queue error'));
   return queue;
 }
 
-/** How many of the last wakes a run is told about. */
+/** How many triggers a run receives. */
 const wakesKept = 20;
 
-/** A script, since the library makes a function for each of BullMQ's scripts whenever a transaction begins. */
+/** A script, because ioredis redefines all of BullMQ's scripts for every transaction. */
 const noteWake = `${nowByRedis}
 redis.call('ZADD', KEYS[2], nowMs + ${dueAgainMs}, ARGV[3])
 redis.call('RPUSH', KEYS[1], ARGV[1])
 return redis.call('LTRIM', KEYS[1], ARGV[2], -1)`;
 
 /**
- * A task for an event, and the note of what woke it. The options are the semantics: of one key there is never more than one task
- * that waits; while it runs, one more is kept for afterwards.
+ * Queues a task and records its trigger. At most one task per key waits. While one runs, one more is kept for
+ * afterwards.
  */
 export async function wakeKey(
   { redis, queue, kube }: { redis: Redis; queue: TaskQueue; kube: string },
@@ -62,14 +61,14 @@ export async function wakeKey(
   ]);
 }
 
-/** A task for a key that is due. One that waits or runs stays as it is. */
+/** Does nothing if the key is already waiting or running. */
 export async function addTask(queue: TaskQueue, key: string): Promise<void> {
   await queue.add('reconcile', { key }, { ...taskOptions(), deduplication: { id: key, reschedule: true } });
 }
 
 /**
- * No attempts and no backoff of BullMQ's: an event would have to wait for them. The id is not the key, because
- * a lock taken before Redis lost its data must never fit the same cluster's next task.
+ * BullMQ's own retries are off, because events would wait for them. The ID is not the key, so that a lock from before a
+ * Redis data loss never matches a new task.
  */
 function taskOptions() {
   return { jobId: randomUUID(), removeOnComplete: true, removeOnFail: true };

@@ -6,34 +6,28 @@ import { openQueue, type Wake, wakeKey } from './task.ts';
 import { type Turn, takeTurn } from './turn.ts';
 
 /**
- * The side of the queue that asks for runs. Every method throws QUEUE_UNREACHABLE when Redis is down, within 2 s unless
- * `connectTasks` was told otherwise.
+ * The producer side of the queue. While Redis is down, every method throws QUEUE_UNREACHABLE, by default within 2 s.
  */
 export interface Tasks {
-  /**
-   * Sees to it that a run of the key starts after this call: a waiting key stays as it is, a running one runs
-   * once more when it ends, one that waits for a delay (a requeue or a backoff) runs now.
-   */
+  /** Guarantees a run that starts after this call. A running key runs once more, and a delayed one runs now. */
   wake(key: string, wake: Wake): Promise<void>;
-  /** Sees to it that the key is due at some time: one that is not runs within 5 s, and any other as it would have. */
+  /** An unscheduled key runs within 5 s. Others are unchanged. */
   ensure(key: string): Promise<void>;
-  /** Runs the work if the turn of that name is due and nobody else has it, see `takeTurn`; throws what the work throws. */
+  /** Runs a periodic job if it is due, see `takeTurn`. */
   takeTurn(name: string, periodMs: number, work: (turn: Turn) => Promise<void>): Promise<void>;
-  /** Whether Redis answers, as far as is known right now. */
+  /** As last known. */
   connected(): boolean;
-  /** How many keys wait, run, and wait for a delay. */
   counts(): Promise<{ waiting: number; running: number; delayed: number }>;
-  /** For how long the key that is next in turn has waited for a worker, to run or to be looked at, in milliseconds; 0 where none waits. */
+  /** How long the next task or poll has waited for a worker. 0 if none is waiting. */
   longestWaitMs(): Promise<number>;
   close(): Promise<void>;
 }
 
-/** Connects in the background; a Redis that is not there shows as QUEUE_UNREACHABLE in each call. */
+/** Connects in the background. */
 export function connectTasks(
   options: ServerAccess & {
     kube: string;
     log: Log;
-    /** How long Redis may take over one answer. */
     answerTimeoutMs?: number;
   },
 ): Tasks {
@@ -41,14 +35,14 @@ export function connectTasks(
   const { promise: tried, resolve: endFirstTry } = Promise.withResolvers<void>();
   const redis = openRedis(
     options,
-    // Callers have their own way to wait and try again: the bus keeps the event for them.
+    // Fail fast: the bus redelivers the event.
     { maxRetriesPerRequest: 1, enableOfflineQueue: false, commandTimeout: answerTimeoutMs },
     {
       up: endFirstTry,
       // Callers get the error, and the worker beside them logs the outage.
       down(reason) {
         endFirstTry();
-        log.debug({ reason }, 'Redis is not reachable for waking');
+        log.debug({ reason }, 'Redis is unreachable; cannot queue tasks');
       },
     },
   );

@@ -4,24 +4,21 @@ import { messageOf } from '../errors/catalogue.ts';
 import type { Log } from '../service/log.ts';
 import { answered, keysOf } from './redis.ts';
 
-/**
- * `first`: as far as this Redis knows, nobody has had this turn before. It is new, it has lost its data, or it was started
- * again, and may have forgotten the last of what it was told.
- */
+/** `first`: this Redis has no record of the job. It is new, or has restarted and may have lost data. */
 export type Turn = 'first' | 'next';
 
-/** Takes the claim if the turn is due and nobody has it, and says which turn it is. */
+/** Takes the lock if the job is due and not running. */
 const begin = `
 local turn = redis.call('GET', KEYS[2]) == ARGV[2] and 'next' or 'first'
 if turn == 'next' and redis.call('EXISTS', KEYS[3]) == 1 then return nil end
 return redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[3], 'NX') and turn`;
 
-/** Whoever still has the claim keeps it for that much longer. */
+/** Extends the lock, if it is still held. */
 const keep = `
 if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
 return redis.call('PEXPIRE', KEYS[1], ARGV[2])`;
 
-/** Stores that the turn was had only for who still has the claim: after a loss of data it would hide that. */
+/** Records completion only if the lock is still held. Otherwise it would hide a data loss. */
 const finish = `
 if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
 redis.call('DEL', KEYS[1])
@@ -31,17 +28,16 @@ return 1`;
 
 export interface TurnOptions {
   name: string;
-  /** How long nobody has the next turn after one was had, in milliseconds. */
+  /** The delay after each completion. */
   periodMs: number;
   log: Log;
-  /** For how long nobody else begins after whoever has the turn was last heard of, in milliseconds. */
+  /** The lock's timeout. */
   claimMs?: number;
 }
 
 /**
- * Runs the work if the turn of that name is due: at first, and when the period is over, by the clock of Redis. Over all
- * processes one has it, for as long as it takes. A turn that failed, or whose process died, is due again. Throws
- * QUEUE_UNREACHABLE, and what the work throws.
+ * Runs a periodic job in one process at a time: at first, and then once per period by Redis' clock. A job that fails or
+ * whose process dies is due again. Throws QUEUE_UNREACHABLE, or the job's error.
  */
 export async function takeTurn(
   redis: Redis,
@@ -55,14 +51,13 @@ export async function takeTurn(
   const claim = randomUUID();
   const turn = await answered(redis.eval(begin, 3, ...keys, claim, server, claimMs));
   if (turn !== 'first' && turn !== 'next') return;
-  // Where that fails, the claim runs out by itself, and the end tells whether it was still there.
+  // If this fails, the lock expires, which `finish` detects.
   const keepFor = (durationMs: number) => redis.eval(keep, 1, keys[0], claim, durationMs).catch(() => {});
   const keeping = setInterval(() => void keepFor(claimMs), claimMs / 3);
   try {
     await work(turn);
     const isHad = await answered(redis.eval(finish, 3, ...keys, claim, server, periodMs));
-    if (isHad !== 1)
-      log.warn({ turn: name }, 'a turn was had, but its claim was lost meanwhile; it is due again');
+    if (isHad !== 1) log.warn({ turn: name }, 'a periodic job lost its lock, and will run again');
   } catch (error) {
     await keepFor(0);
     throw error;
@@ -71,7 +66,7 @@ export async function takeTurn(
   }
 }
 
-/** Names this run of the server: another one begins with every start. Empty where we may not ask. */
+/** Redis' run ID, which changes at every start. Empty if an ACL forbids INFO. */
 async function runOf(redis: Redis): Promise<string> {
   try {
     return /^run_id:(\w+)/m.exec(await redis.info('server'))?.[1] ?? '';

@@ -15,16 +15,16 @@ import { addTask, openQueue, type TaskData } from './task.ts';
 
 export interface WorkerOptions extends ServerAccess {
   kube: string;
-  /** How many keys run at once in this process; as many more are looked at. */
+  /** The limit on concurrent runs, and separately on polls. */
   concurrency: number;
-  /** Makes the looks that runs ask for; without it, each is a run. */
+  /** Without it, every poll becomes a run. */
   look?: LookHandler;
   log: Log;
-  /** Where to tell that Redis is away or refuses, for workers of one process that share one outage. */
+  /** Lets all workers of a process log a single Redis outage. */
   outage?: Outage;
-  /** How long a key stays locked after its worker was last heard of. */
+  /** How long a key stays locked after its last renewal. */
   lockDurationMs?: number;
-  /** How often to look for keys whose lock has run out. */
+  /** How often to check for expired locks. */
   stalledIntervalMs?: number;
   /** How long `close` waits for running handlers before it aborts them. */
   closeTimeoutMs?: number;
@@ -32,24 +32,23 @@ export interface WorkerOptions extends ServerAccess {
 }
 
 export interface QueueWorker {
-  /** How many runs were cut off: their lock was lost, or could no longer be trusted. */
+  /** Runs that were aborted because their lock was lost or may have expired. */
   cutOffCount(): number;
   close(): Promise<void>;
 }
 
 /** How long an aborted handler may take to return before `close` leaves it behind. */
 const abortGraceMs = 5000;
-/** How long Redis may take to confirm the ends of the last runs at `close`. */
+/** How long `close` waits for Redis to acknowledge the last runs. */
 const confirmTimeoutMs = 2000;
 
 /**
- * Runs tasks until closed, with the semantics of client-go's work queue: no two runs of a key overlap, a key
- * that is woken while it runs runs once more, and one that fails comes again after a growing delay, which an
- * event cuts short without setting its count of failures back. Waits for Redis, at the start and whenever it
- * is gone or refuses to write. A requeue that is lost because the worker dies right after the run is made up for
- * within some 10 s; one that Redis loses with its data, only by whoever wakes all keys then. After a lost Redis, a
- * key may also begin in another process up to `lockDurationMs / 2` before its run here learns that its lock is
- * gone; writes need preconditions anyway.
+ * Runs tasks with the semantics of client-go's work queue. Runs of a key never overlap, and a key triggered during its
+ * run runs again. A failure is retried with backoff. An event skips the delay, but does not reset the failure count.
+ * The worker waits out Redis outages.
+ *
+ * A requeue lost with a worker is recovered within about 10 s. One lost with Redis' data needs the resync. After such a
+ * loss, two runs of a key may overlap for `lockDurationMs / 2`, so writes need preconditions.
  */
 export function startWorker(options: WorkerOptions, handler: TaskHandler): QueueWorker {
   const { url, kube, concurrency, log, random = Math.random, look = async () => 'unknown' } = options;
@@ -76,19 +75,19 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
   let cutOff = 0;
   const stop = new AbortController();
 
-  /** A Redis that has lost its data, or a kube that is away, fails every run that was under way. */
+  /** A Redis data loss or an API outage fails all current runs at once. */
   const sparing = tellFirst(log);
-  /** What a refusing Redis leads to is a part of that outage, and told with it. */
+  /** Errors caused by a rejecting Redis are logged once, as its outage. */
   const warn = (error: unknown, key: string, message: string) => {
     tellRefusal(refused, error);
     sparing[refused.active ? 'debug' : 'warn']({ key, reason: messageOf(error) }, message);
   };
 
   const clock = startClock({ redis, queue, kube, log, signal: stop.signal });
-  /** What asks for the next run of a key; `close` waits for it. */
+  /** Tracks a requeue, so that `close` waits for it. */
   const request = (key: string, asked: Promise<void>) => {
     const answered: Promise<void> = asked
-      .catch((error) => warn(error, key, 'a requeue was lost, and is made up for within 10 s'))
+      .catch((error) => warn(error, key, 'a requeue was lost, and is recovered within 10 s'))
       .finally(() => requests.delete(answered));
     requests.add(answered);
   };
@@ -114,24 +113,24 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
     const { key } = job.data;
     const lock = holdLock(lockDurationMs, takenAtMs(job), () => renew(job));
     locks.add(lock);
-    // When Redis lost its locks, a key may be handed out while it still runs here: then it has to wait.
+    // After Redis lost its locks, a key may be handed out while it still runs here.
     const before = runs.get(key);
     const { promise: ended, resolve: end } = Promise.withResolvers<void>();
     runs.set(key, ended);
     try {
       await before;
       const outcome = await runTask({ redis, kube, log: sparing, random }, job.data, lock, (task, signal) => {
-        // To take it was to write: Redis accepts that again.
+        // Taking a task is a write, so Redis accepts writes again.
         refused.end();
         return handler(task, signal);
       });
-      // Not waited for, so that it leaves in one write with the end of the task.
+      // Not awaited, so that it shares a socket write with the task's completion.
       request(key, clock.noteDue(job, outcome));
       return outcome;
     } catch (error) {
-      warn(error, key, 'a run was cut off; the key runs again');
-      // A full Redis lets BullMQ remove this task, but not store the key's next one. So it stays, until its lock has
-      // run out and it is found: to BullMQ, it has been moved elsewhere.
+      warn(error, key, 'a run was aborted; the key runs again');
+      // A full Redis would let BullMQ remove this task, but not store the next. So the task stays until its lock
+      // expires.
       if (refusalOf(error) !== undefined) throw new WaitingError();
       cutOff++;
       throw error;
@@ -155,11 +154,10 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
       // BullMQ's timer for that would wake an idle process, too. Each run renews its own lock.
       skipLockRenewal: true,
       stalledInterval: stalledIntervalMs,
-      // A task whose workers keep dying is still due; that it kills them is for the pass to find out.
+      // Never drop a task because its workers keep dying.
       maxStalledCount: Number.MAX_SAFE_INTEGER,
       runRetryDelay: retryDelayMs,
-      // Seconds. How long an idle worker may sleep on a connection that died without a word. A quiet Redis ends the wait at its
-      // next round of chores, and ours has but one a second (`hz`).
+      // In seconds. Bounds a blocking wait on a dead connection. An idle Redis with `hz 1` adds up to a second.
       drainDelay: 9.5,
     },
     { refused, stopping: stop.signal, redis },
@@ -182,14 +180,14 @@ export function startWorker(options: WorkerOptions, handler: TaskHandler): Queue
         for (const lock of locks) lock.abort('the worker is closing');
         await endsWithin(runsEnded(), abortGraceMs);
       }
-      // What Redis has not confirmed by then is cut off: the locks run out and another worker takes over.
+      // After the timeout, the locks expire and another worker takes the tasks.
       await endsWithin(Promise.all([closed, clock.ended, looking]), confirmTimeoutMs);
       for (const connection of [redis, ...copies]) connection.disconnect();
     },
   };
 }
 
-/** When the lock of the task was asked for, in the time of `performance.now()`. */
+/** When the lock was requested, by `performance.now()`. */
 function takenAtMs(job: Job<TaskData, Outcome>): number {
   return performance.now() - Math.max(0, Date.now() - (job.processedOn ?? Date.now()));
 }

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { natsSettings, redisSettings } from './config.ts';
 
-/** Where a server is and how to be let in. Paths name files, which are read again at every new connection. */
+/** A server's address and credentials. Files are reread on every connect. */
 export interface ServerAccess {
   /** May hold a user and a password; for NATS there may be several, separated by commas. */
   url: string;
@@ -10,9 +10,9 @@ export interface ServerAccess {
   token?: string | undefined;
   /** A JWT and the seed to sign with, as NATS' own tools write them. */
   credentialsPath?: string | undefined;
-  /** Certificates in PEM of who may vouch for the server. */
+  /** The CA bundle, in PEM. */
   authorityPath?: string | undefined;
-  /** Certificate and private key in PEM that this client shows. */
+  /** The client certificate and key, in PEM. */
   certificatePath?: string | undefined;
   keyPath?: string | undefined;
 }
@@ -41,7 +41,7 @@ export function redisAccess(config: z.infer<typeof redisSettings>): ServerAccess
   };
 }
 
-/** The URLs as they may be shown: what stands before the @ is a password or a token. */
+/** The URLs without credentials. */
 export function shownUrl(url: string): string {
   return url
     .split(',')

@@ -1,9 +1,6 @@
 import { setTimeout as timer } from 'node:timers/promises';
 
-/**
- * How long to wait before try number `attempt` (0 is the first retry): doubled each time up to the cap, of
- * which a random half is taken off so that many processes do not come back at once.
- */
+/** Exponential backoff with up to 50 % jitter. `attempt` 0 is the first retry. */
 export function backoffMs(
   attempt: number,
   range: { baseMs: number; capMs: number },
@@ -18,15 +15,15 @@ export async function wait(delayMs: number, signal?: AbortSignal): Promise<void>
   try {
     await timer(delayMs, undefined, signal === undefined ? {} : { signal });
   } catch {
-    // Only the signal ends the wait early, and whoever waits looks at the signal anyway.
+    // Aborted. Callers check the signal themselves.
   }
 }
 
 /**
- * How long it is until the process is a whole number of periods old. To wake from sleep costs more than a small chore, so
- * chores that wait for this share their wake-ups, where one period is a multiple of the other.
+ * The time until the next multiple of the period. Timers aligned this way share wake-ups, which cost more than their
+ * work.
  */
 export function nextTickMs(periodMs: number, nowMs = performance.now()): number {
-  // A timer may be a millisecond early, and would then have the same tick twice.
+  // A timer may fire a millisecond early, and would then repeat the tick.
   return Math.ceil(periodMs - (nowMs % periodMs)) + 2;
 }

@@ -8,10 +8,7 @@ const repository = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 /** This is the npm package, which is compiled, and not a checkout or the image. */
 export const isPackage = import.meta.filename.endsWith('.js');
 
-/**
- * A folder for things that can be made again, such as compiled code: in a checkout's node_modules, and else in the user's
- * cache.
- */
+/** A cache folder in a checkout's node_modules, or else in the user's cache. */
 export function cacheFolder(name: string): string {
   const ofUser = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'quorate', name);
   for (const folder of isPackage
@@ -21,11 +18,11 @@ export function cacheFolder(name: string): string {
       mkdirSync(folder, { recursive: true });
       return folder;
     } catch {
-      // Read-only for us. Whoever needs to write there reports it.
+      // Read-only. A caller that needs to write reports it.
     }
   }
   return ofUser;
 }
 
-/** Where Node keeps compiled code from one start to the next, which takes a third off the start of a process. */
+/** Node's compile cache, which cuts startup time by a third. */
 export const compileCache = (): string => process.env['NODE_COMPILE_CACHE'] ?? cacheFolder('compiled');

@@ -64,7 +64,7 @@ export const redisSettings = z.object({
   REDIS_KEY: file("Path of the client certificate's private key (PEM)."),
 });
 
-/** What the id of a kube may be: a part of subjects, of names of queues and of labels. */
+/** The ID of a Kubernetes cluster is used in subjects, queue names and labels. */
 export const kubeIdPattern = /^[a-z0-9][a-z0-9-]*$/;
 
 /** The settings that every service shares. All come from the environment; each has a working default. */
@@ -89,7 +89,7 @@ export const settings = z.object({
   QUORATE_KUBE_BURST: z.coerce.number().int().min(1).default(400).describe('Burst size of that rate limit.'),
   QUORATE_NAMESPACES: z
     .string()
-    .regex(/^[a-z0-9-]+(\s*,\s*[a-z0-9-]+)*$/, 'use names of namespaces with commas between')
+    .regex(/^[a-z0-9-]+(\s*,\s*[a-z0-9-]+)*$/, 'use comma-separated namespace names')
     .transform((text) => [...new Set(text.split(',').map((name) => name.trim()))].sort())
     .optional()
     .describe('Comma-separated namespaces to manage. If unset, all namespaces are managed.'),
@@ -102,7 +102,7 @@ export const settings = z.object({
     ),
   QUORATE_INSTANCE: z
     .string()
-    // In a container the process has number 1, and the host's name is the pod's.
+    // In a container the PID is 1, and the host name is the pod's.
     .default(process.pid === 1 ? hostname() : `${hostname()}-${process.pid}`)
     .describe('Name of this process in records and in the list of NATS connections.'),
   QUORATE_HTTP_PORT: z.coerce
@@ -120,10 +120,7 @@ export const settings = z.object({
 
 export type Settings = z.infer<typeof settings>;
 
-/**
- * Reads settings of `schema` from `environment`, where an empty one counts as not set; throws CONFIG_INVALID
- * naming each wrong one, never its value.
- */
+/** An empty variable counts as unset. Throws CONFIG_INVALID with the names of invalid ones, never their values. */
 export function readConfig<Schema extends z.ZodType>(
   schema: Schema,
   environment: Record<string, string | undefined> = process.env,

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 
-/** For services that see secrets: what keeps them out of what the service stores. */
+/** For services that redact secrets. */
 export const digestSettings = z.object({
   QUORATE_DIGEST_KEY: z
     .string()

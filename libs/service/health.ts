@@ -1,24 +1,21 @@
 import { messageOf } from '../errors/catalogue.ts';
 
-/** Says whether something that the service needs can be used right now; what it throws is the reason why not. */
+/** Whether a dependency is usable. A thrown error is the reason why not. */
 export type Check = () => boolean | Promise<boolean>;
 
-/** What a process knows of its own health: a list of what is wrong, empty where nothing is. */
+/** Liveness and readiness, each as a list of problems. */
 export interface Health {
   /** From now on, the service is ready while all of these hold. Before the first call it is starting. */
   ready(checks: Record<string, Check>): void;
-  /** From now on, it is not: it was asked to stop. */
+  /** Marks the service as not ready. */
   stopping(): void;
   unready(): Promise<string[]>;
-  /**
-   * Runs a piece of work that ends by its own time limits, whatever the servers that it asks are doing. One that
-   * does not is stuck, and only a new process helps.
-   */
+  /** Tracks work that has its own timeouts. If it outlasts them, the process is stuck and liveness fails. */
   work<Result>(what: string, run: () => Promise<Result>): Promise<Result>;
   stuck(): string[];
 }
 
-/** Many times what the requests of a pass may take together where each nearly runs into its time limit. */
+/** Far more than the sum of a reconcile's timeouts. */
 const stuckAfterMs = 10 * 60_000;
 
 export function createHealth(nowMs: () => number = () => performance.now()): Health {
@@ -50,7 +47,7 @@ export function createHealth(nowMs: () => number = () => performance.now()): Hea
     stuck() {
       return [...running].flatMap(({ what, sinceMs }) => {
         const lastsMs = nowMs() - sinceMs;
-        return lastsMs > stuckAfterMs ? [`${what} has not ended for ${Math.round(lastsMs / 1000)} s`] : [];
+        return lastsMs > stuckAfterMs ? [`${what} has been stuck for ${Math.round(lastsMs / 1000)} s`] : [];
       });
     },
   };

@@ -5,10 +5,8 @@ import { messageOf, QuorateError } from '../errors/catalogue.ts';
 import type { Health } from './health.ts';
 
 /**
- * Serves what a cluster asks of every process, on all addresses: `/livez` says whether the process works, and
- * fails only where a new one would help, never because a server is away; `/readyz` whether all that it needs is
- * there, with the reasons where not; `/metrics` the metrics as Prometheus reads them. Returns the port, which for
- * 0 is a free one. Throws CONFIG_INVALID where the port cannot be had.
+ * Serves `/livez`, `/readyz` and `/metrics` on all addresses. `/livez` fails only if a restart would help, never
+ * because a server is down. Returns the port, which is a free one for 0. Throws CONFIG_INVALID if it cannot bind.
  */
 export async function serveHttp(port: number, health: Health, metrics: Registry): Promise<number> {
   const answers: Record<string, (response: ServerResponse) => void | Promise<void>> = {

@@ -24,13 +24,10 @@ export function createLog(service: string): Log {
   );
 }
 
-/** How long one line stands for all that say the same. */
+/** The deduplication window. */
 const toldForMs = 10_000;
 
-/**
- * The same log, for what one cause may do to many at once: of the lines with one message, only the first in a while is told.
- * The others are there at the level `debug`.
- */
+/** Logs each message once per window, and repeats at level `debug`. */
 export function tellFirst(log: Log, nowMs: () => number = () => performance.now()): Log {
   const toldUntilMs = new Map<string, number>();
   const first = (level: 'info' | 'warn') => (fields: object, message: string) => {

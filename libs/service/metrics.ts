@@ -2,7 +2,7 @@ import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
 import { sampleEventLoopLag } from './event-loop-lag.ts';
 import { version } from './version.ts';
 
-/** The metrics of one process: those of the process itself, and what runs in it. Services add their own. */
+/** The process metrics. Services add their own. */
 export function createMetrics(service: string): Registry {
   const registry = new Registry();
   // Node's own monitor of the event loop would wake an idle process a hundred times a second. It cannot be turned off.
@@ -17,7 +17,6 @@ export function createMetrics(service: string): Registry {
   return registry;
 }
 
-/** A metric of the messages that this process has put aside, which `count` tells. */
 export function countDeadLetters(registry: Registry, count: () => number): void {
   toldBy(registry, count, {
     name: 'quorate_dead_letters_total',
@@ -25,7 +24,6 @@ export function countDeadLetters(registry: Registry, count: () => number): void 
   });
 }
 
-/** A metric of the messages of a stream that came to this process again, which `count` tells. */
 export function countRedeliveries(registry: Registry, count: () => number): void {
   toldBy(registry, count, {
     name: 'quorate_redeliveries_total',
@@ -33,10 +31,10 @@ export function countRedeliveries(registry: Registry, count: () => number): void
   });
 }
 
-/** Who keeps the numbers of each counter that `toldBy` has made. */
+/** The sources of each counter from `toldBy`. */
 const countsOf = new WeakMap<object, (() => number)[]>();
 
-/** A counter whose number is kept elsewhere. Where several services of a process tell it, it is their sum. */
+/** A counter that is read at scrape time. Several services in one process are summed. */
 function toldBy(registry: Registry, count: () => number, about: { name: string; help: string }): void {
   const counter =
     registry.getSingleMetric(about.name) ??
@@ -51,13 +49,13 @@ function toldBy(registry: Registry, count: () => number, about: { name: string; 
   countsOf.set(counter, [...(countsOf.get(counter) ?? []), count]);
 }
 
-/** The seconds from a moment until now; 0 where another machine's clock says that it is yet to come. */
+/** Never negative, despite clock skew. */
 export const secondsSince = (atMs: number): number => Math.max(0, Date.now() - atMs) / 1000;
 
-/** How long the API of a kube may take to answer before it counts as one that does not. */
+/** The timeout of the API server check. */
 const answerWithinMs = 2000;
 
-/** A metric of the kubes that are served: whether their API answers. Of several services in a process, the first tells it. */
+/** Reports whether each API server responds. Registered once per process. */
 export function tellKubes(
   registry: Registry,
   kubes: ReadonlyMap<string, { answers(signal: AbortSignal): Promise<boolean> }>,

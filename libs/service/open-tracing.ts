@@ -4,7 +4,7 @@ import { type TraceSettings, traceEndpoint } from './trace-settings.ts';
 import { noTracing, type Tracing } from './tracing.ts';
 import { version } from './version.ts';
 
-/** The tracing of a service: none, and nothing of OpenTelemetry's loaded, where the settings ask for none. */
+/** OpenTelemetry is loaded only if tracing is enabled. */
 export async function openTracing(
   service: string,
   settings: TraceSettings & { QUORATE_INSTANCE: string },

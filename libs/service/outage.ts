@@ -33,8 +33,8 @@ export function createOutage(log: Log, server: string, url: string): Outage {
 }
 
 /**
- * Makes one outage of what several notice for themselves: it begins with the first of them and ends when all
- * have recovered. Each calls the function returned once, for its own view.
+ * Merges several observers into one outage, which lasts until all have recovered. Each observer calls the returned
+ * function once.
  */
 export function shareOutage(outage: Outage): () => Outage {
   const affected = new Set<Outage>();

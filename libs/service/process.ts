@@ -29,7 +29,7 @@ export async function runProcess(
     await main({ log, signal: stop.signal });
     process.exit(0);
   } catch (error) {
-    // Asked to stop while it still waited for a server: there is nothing to report.
+    // Stopping while waiting for a server is not an error.
     if (stop.signal.aborted) process.exit(0);
     const named =
       error instanceof QuorateError ? { code: error.code, help: error.help, ...error.fields } : { error };

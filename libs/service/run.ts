@@ -20,10 +20,7 @@ export interface ServiceContext<Config> extends ProcessContext {
 /** What a service does until its signal is aborted, with settings as its schema reads them. */
 export type Service<Schema extends z.ZodType> = (context: ServiceContext<z.infer<Schema>>) => Promise<void>;
 
-/**
- * Runs one service as this process, as `runProcess` does: with its settings, read from the environment, and with
- * its health and metrics served where a port is set. Asked for its `--version`, it prints that and ends.
- */
+/** As `runProcess`, with settings from the environment, health and metrics endpoints, and `--version`. */
 export async function runService<Schema extends z.ZodType<Settings>>(
   name: string,
   schema: Schema,

@@ -1,11 +1,10 @@
 /**
- * How Node is started for a service. The chart and the image say the same, and a test keeps it so.
- * docs/development/benchmarks.md tells what each of these saves.
+ * Node's options for the services. A test keeps the chart and the image in sync with them.
+ * docs/development/benchmarks.md has their effects.
  */
 
-/** Node's options for the service of that name. */
 export const nodeOptionsOf = (service: string): string[] => [
-  // Room for young garbage, in MiB. V8 keeps three times as much, so the operator, which is there to be small, takes less.
+  // In MiB. V8 reserves three times this, so the small operator uses less.
   `--max-semi-space-size=${service === 'operator' ? 4 : 16}`,
 ];
 

@@ -20,26 +20,25 @@ import { readTraceparent } from './traceparent.ts';
 import type { Tracing } from './tracing.ts';
 
 /**
- * Spans on their way to a collector, by OpenTelemetry's own packages: this file alone knows them, and is loaded only
- * where traces are wanted. While the collector is away some thousand spans are kept and the rest is forgotten;
- * nobody waits for it.
+ * The only file that imports OpenTelemetry. While the collector is down, a few thousand spans are buffered and the rest
+ * are dropped.
  */
 
-/** How long the last spans may take at the end of the process. */
+/** The timeout of the final flush. */
 const closeTimeoutMs = 2000;
 
 export interface ExportOptions {
-  /** The attributes by which a collector knows this process. */
+  /** The resource attributes. */
   process: Record<string, string>;
-  /** How many of the traces are kept, from 0 to 1. */
+  /** The sampling ratio, from 0 to 1. */
   share: number;
   outage: Outage;
 }
 
-/** The endpoint and what else there is to say of the export come from the environment, as OpenTelemetry has it. */
+/** The exporter is configured by OpenTelemetry's standard variables. */
 export function exportTraces({ process, share, outage }: ExportOptions): Tracing {
   const provider = new TracerProvider({
-    // What the environment says of the process goes before what we know of it.
+    // Attributes from the environment take precedence.
     resource: defaultResource()
       .merge(resourceFromAttributes(process))
       .merge(detectResources({ detectors: [envDetector] })),
@@ -69,7 +68,6 @@ export function exportTraces({ process, share, outage }: ExportOptions): Tracing
       };
     },
     async close() {
-      // What could not be sent has been told of as an outage.
       const sent = provider.shutdown().catch((error) => outage.begin(messageOf(error)));
       await Promise.race([sent, wait(closeTimeoutMs)]);
     },
@@ -81,7 +79,7 @@ function contextOf(traceparent: string | undefined): Context {
   return parent === undefined ? ROOT_CONTEXT : trace.setSpanContext(ROOT_CONTEXT, parent.context);
 }
 
-/** A link to the span of another process, where it can be read. */
+/** Empty for a missing or malformed `traceparent`. */
 function linkTo(traceparent: string | undefined): Link[] {
   const read = readTraceparent(traceparent);
   if (read === undefined) return [];
@@ -90,14 +88,14 @@ function linkTo(traceparent: string | undefined): Link[] {
   return [{ context: { traceId, spanId, traceFlags, isRemote: true } }];
 }
 
-/** The exporter, whose failures are an outage of the collector, until it takes something again. */
+/** Logs export failures as one outage. */
 function noticing(exporter: SpanExporter, outage: Outage): SpanExporter {
   return {
     export(spans, done) {
       exporter.export(spans, (result) => {
         // 0 is success.
         if (result.code === 0) outage.end();
-        else outage.begin(messageOf(result.error ?? 'it did not take the spans'));
+        else outage.begin(messageOf(result.error ?? 'it rejected the spans'));
         done(result);
       });
     },

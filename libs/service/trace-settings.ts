@@ -7,7 +7,7 @@ const url = z
     'use a URL that begins with http:// or https://',
   );
 
-/** Where traces go: the variables that OpenTelemetry has for every language, as far as they are for us to read. */
+/** The standard OpenTelemetry variables that Quorate reads. */
 export const traceSettings = z.object({
   OTEL_EXPORTER_OTLP_ENDPOINT: url
     .optional()
@@ -40,7 +40,7 @@ export const traceSettings = z.object({
 
 export type TraceSettings = z.infer<typeof traceSettings>;
 
-/** Where traces are sent; `undefined` where none are wanted. */
+/** `undefined` if tracing is off. */
 export function traceEndpoint(settings: TraceSettings): string | undefined {
   const {
     OTEL_TRACES_EXPORTER: exporter,

@@ -3,20 +3,19 @@ import { describeError } from '../errors/catalogue.ts';
 import { formatTraceparent, readTraceparent, type TraceContext } from './traceparent.ts';
 
 /**
- * Follows work from process to process: spans, as OpenTelemetry has them, and the W3C trace context
- * (https://www.w3.org/TR/trace-context/) by which one process hands them on to the next. What is put into a span
- * leaves the cluster: names, codes and numbers, never the content of an object.
+ * Distributed tracing, propagated by W3C trace context. Spans leave the cluster, so they hold names, codes and numbers,
+ * never an object's content.
  */
 export interface Tracing {
   start(name: string, options?: SpanOptions): Span;
-  /** Sends what is left, for no longer than two seconds. */
+  /** Flushes for at most two seconds. */
   close(): Promise<void>;
 }
 
 export interface SpanOptions {
-  /** The `traceparent` of what this is a part of; without one, a trace begins. */
+  /** The parent's `traceparent`. Without it, a new trace starts. */
   parent?: string | undefined;
-  /** The `traceparent` of others that led to this. */
+  /** The `traceparent` of related spans. */
   links?: string[];
   attributes?: SpanAttributes;
   /** In milliseconds since 1970; now by default. */
@@ -26,16 +25,16 @@ export interface SpanOptions {
 export type SpanAttributes = Record<string, string | number | boolean>;
 
 export interface Span {
-  /** To hand on, as a `traceparent`, to what is a part of this. */
+  /** For child spans. */
   readonly context: TraceContext;
-  /** Ends it, now by default; with the code of the error that ended it, where one did. */
+  /** `endMs` defaults to now. `error` is an error code. */
   end(options?: { endMs?: number; error?: string; attributes?: SpanAttributes }): void;
 }
 
-/** 32 digits. Unlike `randomBytes`, this draws from a store that is filled seldom. */
+/** 32 digits. Unlike `randomBytes`, `randomUUID` uses a cached entropy pool. */
 const randomHex = (): string => randomUUID().replaceAll('-', '');
 
-/** Keeps nothing. What belongs together still has one trace id, by which logs and records can be searched. */
+/** Exports nothing, but still propagates trace IDs for logs and records. */
 export const noTracing: Tracing = {
   start(_name, { parent } = {}) {
     const traceId = readTraceparent(parent)?.traceId ?? randomHex();
@@ -45,7 +44,7 @@ export const noTracing: Tracing = {
   async close() {},
 };
 
-/** A span around work, which is told what to hand on; what the work throws ends it by its code. */
+/** Runs work in a span. An error's code is recorded on the span. */
 export async function traced<Result>(
   tracing: Tracing,
   name: string,

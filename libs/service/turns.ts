@@ -1,7 +1,7 @@
-/** Runs the work when its turn has come. Where the signal is aborted by then, it throws its reason instead. */
+/** Runs the work once a slot is free. Throws the signal's reason if it is aborted by then. */
 export type InTurn = <Result>(work: () => Promise<Result>, signal?: AbortSignal) => Promise<Result>;
 
-/** At most so many run at once. The others wait in the order in which they came. */
+/** A FIFO concurrency limit. */
 export function createTurns(most: number): InTurn {
   const waiting: (() => void)[] = [];
   let running = 0;

@@ -2,5 +2,4 @@ import { readFileSync } from 'node:fs';
 
 const manifest = new URL('../../package.json', import.meta.url);
 
-/** Quorate's version, as package.json has it. */
 export const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string };

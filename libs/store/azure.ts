@@ -7,7 +7,7 @@ import { beginningOf, checkRange, type Store } from './store.ts';
 /** There are 50,000 blocks at most, so a blob has up to 781 GiB. */
 const blockBytes = 16 << 20;
 
-/** Those that are not the public one, by the names that they have in Azure's SDK for Go. */
+/** The sovereign clouds, by their names in Azure's Go SDK. */
 const clouds: Record<string, string> = {
   AzureChinaCloud: 'core.chinacloudapi.cn',
   AzureGermanCloud: 'core.cloudapi.de',

@@ -1,8 +1,8 @@
 import type { Readable } from 'node:stream';
 
 /**
- * The bytes of a source in pieces, each as large as `bytesOf` its number says (from 0); only the last may be shorter. There are two
- * buffers for all of one size, so a piece stays as it is until the next but one is asked for.
+ * Splits a stream into chunks of `bytesOf(index)`. Only the last may be shorter. Two buffers are reused, so a chunk is
+ * valid until the next but one is requested.
  */
 export async function* chunksOf(
   source: Readable,

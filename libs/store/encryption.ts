@@ -25,7 +25,7 @@ export function decrypting(key: string): Duplex {
   const decrypter = new Decrypter();
   decrypter.addIdentity(identityIn(key));
   return Duplex.from(async function* (source: AsyncIterable<Uint8Array>) {
-    let how = 'it is not encrypted as backups are';
+    let how = 'it is not an age file';
     try {
       const content = await decrypter.decrypt(ReadableStream.from(source));
       how = 'a block is changed or missing';
@@ -33,7 +33,7 @@ export function decrypting(key: string): Duplex {
     } catch (error) {
       // The library's errors have no codes.
       if (messageOf(error).includes('no identity matched'))
-        throw new QuorateError('BACKUP_KEY_WRONG', 'it was encrypted for another one');
+        throw new QuorateError('BACKUP_KEY_WRONG', 'the backup was encrypted with another key');
       throw new QuorateError(
         'BACKUP_DAMAGED',
         messageOf(error).includes('HMAC') ? 'its header is changed' : how,
@@ -55,6 +55,6 @@ function identityIn(text: string): string {
     return identity;
   } catch {
     // The library's error may quote the key.
-    throw new QuorateError('BACKUP_KEY_WRONG', 'it is none, or has a mistake in it');
+    throw new QuorateError('BACKUP_KEY_WRONG', 'it is not a valid age key');
   }
 }

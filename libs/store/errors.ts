@@ -1,6 +1,6 @@
 import { type ErrorCode, messageOf, QuorateError } from '../errors/catalogue.ts';
 
-/** What the clients of the stores, and file systems, say of a failure: each has some of these fields. */
+/** The error fields of the storage SDKs and of file systems. */
 interface Said {
   name?: string;
   code?: string | number;
@@ -9,24 +9,20 @@ interface Said {
   $metadata?: { httpStatusCode?: number };
 }
 
-/**
- * The error of the catalogue for what the client of a store has thrown; one that is named already stays as it is.
- *
- * @param notFound what it means that something is not found where the store does not say what.
- */
+/** Maps a storage error to the catalogue. `notFound` is the code for a 404 that does not say what is missing. */
 export function storeErrorOf(error: unknown, notFound: 'BACKUP_MISSING' | 'STORE_MISSING'): QuorateError {
   if (error instanceof QuorateError) return error;
   const { name = '', code, status, statusCode, $metadata } = error as Said;
   const httpStatus = $metadata?.httpStatusCode ?? statusCode ?? status ?? (Number(code) || undefined);
   const reason = typeof code === 'string' ? code : name;
-  // Amazon's client has no better words for an answer without a text.
+  // The AWS SDK's message for a response without a body.
   const message = messageOf(error).replace(/^(UnknownError)?$/, reason);
-  // Not with its cause: that has the whole request with it, and so what lets us in.
+  // The cause is dropped, because it includes the request and its credentials.
   const errorCode = codeOf(reason, httpStatus, message) ?? notFound;
   return new QuorateError(errorCode, message, { reason, httpStatus });
 }
 
-/** Answers of 4xx after which another attempt can succeed. */
+/** Retryable 4xx errors. */
 const passing = new Set([
   // The store has forgotten the upload, after a restart or by a lifecycle rule.
   ...['NoSuchUpload', 'InvalidPart', 'InvalidBlockList'],

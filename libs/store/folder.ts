@@ -5,12 +5,12 @@ import { dirname, join, relative } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { beginningOf, type Store } from './store.ts';
 
-/** Where objects are written until they are whole. */
+/** Holds objects until they are complete. */
 const unfinishedFolder = '.unfinished';
-/** Who wrote one that nothing was added to for that long is gone. */
+/** An unfinished file is abandoned after this long without a write. */
 const abandonedMs = 24 * 3_600_000;
 
-/** Keeps objects as files of the same names below `root`, so people find them without Quorate, too. */
+/** Stores objects as plain files, so that they can be found without Quorate. */
 export function folderStore(root: string): Store {
   return {
     async write(name, source, signal) {
@@ -26,7 +26,7 @@ export function folderStore(root: string): Store {
       } finally {
         await rm(own, { force: true });
       }
-      // A name is safe once its folder is on the disk, too.
+      // The rename is durable only after the folder is synced.
       await using folder = await open(dirname(path));
       await folder.sync();
     },
@@ -54,7 +54,7 @@ export function folderStore(root: string): Store {
 async function deleteAbandoned(unfinished: string): Promise<void> {
   for (const name of await readdir(unfinished)) {
     const path = join(unfinished, name);
-    // One that is gone by now has become an object.
+    // It may have been renamed meanwhile.
     const found = await stat(path).catch(() => undefined);
     if (found && Date.now() - found.mtimeMs > abandonedMs) await rm(path, { force: true });
   }

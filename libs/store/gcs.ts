@@ -17,8 +17,8 @@ interface Page {
 }
 
 /**
- * Speaks Google's JSON API itself. Google's own client (9.0) waits for ever where the server goes away during an upload, and tries
- * nothing again in one that takes more than a few minutes.
+ * Uses the JSON API directly. Google's client (9.0) hangs if the server disappears during an upload, and stops retrying
+ * after a few minutes.
  */
 export function openGcs(
   { bucket, endpoint = 'https://storage.googleapis.com', secret }: NonNullable<StorePlace['gcs']>,
@@ -30,13 +30,13 @@ export function openGcs(
   const request = <Answer>(options: gaxios.GaxiosOptions) =>
     client.request<Answer>({
       ...options,
-      // The one it has breaks the process where it is called off before it begins.
+      // The bundled fetch crashes the process if it is aborted before it starts.
       fetchImplementation: fetch,
-      // Each of our requests may be made twice, those that begin an upload, too.
+      // All these requests are safe to repeat.
       retryConfig: { retry: 3, noResponseRetries: 3, httpMethodsToRetry: ['GET', 'POST', 'PUT', 'DELETE'] },
     });
 
-  /** Sends what follows on the first `start` bytes; `size` is that of the whole object, once it is known. */
+  /** Uploads a chunk at offset `start`. `size` is the total, once known. */
   async function send(url: string, start: number, chunk: Buffer, size: number | '*', signal: AbortSignal) {
     for (let sent = 0; ; ) {
       const body = chunk.subarray(sent);
@@ -53,10 +53,10 @@ export function openGcs(
       if (status === 404 || status === 410)
         throw new QuorateError('STORE_UNREACHABLE', `the upload session has expired (${status})`);
       if (status !== 308) return;
-      // It may have kept only a part of it.
+      // The server may have stored only part of the chunk.
       const kept = Number(/-(\d+)$/.exec(headers.get('range') ?? '')?.[1] ?? -1) + 1 - start;
       if (kept === chunk.length && size === '*') return;
-      if (kept <= sent) throw new Error('the store keeps nothing of what it is sent');
+      if (kept <= sent) throw new Error('the upload makes no progress');
       sent = kept;
     }
   }
@@ -72,7 +72,7 @@ export function openGcs(
       const url = headers.get('location') ?? '';
       let start = 0;
       for await (const { chunk, isLast } of chunksOf(source, () => chunkBytes)) {
-        // Only with the last one is there an object.
+        // The object appears only with the last chunk.
         await send(url, start, chunk, isLast ? start + chunk.length : '*', signal);
         start += chunk.length;
       }
@@ -115,7 +115,7 @@ export function openGcs(
   };
 }
 
-/** Checks what it is given: the errors of Google's client, and of JSON, quote what they cannot read. */
+/** Validates first, because errors from Google's client and the JSON parser quote the credentials. */
 function clientWith(entries: Record<string, string>): GoogleAuth | OAuth2Client {
   const token = entries['access-token']?.trim();
   if (token === undefined) return new GoogleAuth({ scopes, credentials: credentialsIn(entries) });
@@ -135,4 +135,4 @@ function credentialsIn(entries: Record<string, string>): JWTInput {
 }
 
 const unfit = (name: string, wanted: string): QuorateError =>
-  new QuorateError('CONFIG_INVALID', `${name} in the Secret of the store for backups is not ${wanted}`);
+  new QuorateError('CONFIG_INVALID', `${name} in the Secret of the backup storage is not ${wanted}`);

@@ -7,11 +7,8 @@ import { resuming } from './resume.ts';
 import type { Store } from './store.ts';
 
 /**
- * Opens a store; nothing is asked of it yet. Only the client of its own kind is loaded.
- *
- * @param secret the entries of the place's Secret. Where the place names none, the surroundings let us in, e.g. the role of
- * the pod's service account.
- * @param mounted the folder where the place's claim is.
+ * Sends no request, and loads only the SDK that is needed. `secret` has the entries of the destination's Secret;
+ * without one, ambient credentials are used. `mounted` is the mount path of a PVC.
  */
 export async function openStore(
   { s3, azure, gcs, claim }: StorePlace,
@@ -22,7 +19,7 @@ export async function openStore(
   if (azure) return below(azure.prefix, (await import('./azure.ts')).openAzure(azure, secret));
   if (gcs) return below(gcs.prefix, (await import('./gcs.ts')).openGcs(gcs, secret));
   if (claim) return below(folderOf(claim.prefix), (await import('./folder.ts')).folderStore(mounted));
-  throw new QuorateError('CONFIG_INVALID', 'the place for backups names no store');
+  throw new QuorateError('CONFIG_INVALID', 'the backup destination names no storage');
 }
 
 /** A file system lists `/a//b` as `a/b`. An object store keeps such a prefix as it is. */
@@ -32,16 +29,13 @@ function folderOf(prefix = ''): string {
   return posix.normalize(`/${prefix}`).slice(1);
 }
 
-/**
- * For so long nothing may come or go, in minutes. A connection may hang without ever saying so, and some databases write all
- * they have to a disk before they send the first of it.
- */
+/** The idle timeout. It is long, because some databases write a full snapshot to disk before they send anything. */
 const patienceMinutes = 15;
 
-/** What is aborted where nothing has moved for too long, since it was called or `moved` was last. */
+/** A signal that is aborted if `moved` is not called within the idle timeout. */
 function patient(signal: AbortSignal) {
   const stalled = new AbortController();
-  const why = `nothing has come or gone for ${patienceMinutes} minutes`;
+  const why = `no data was transferred for ${patienceMinutes} minutes`;
   const giveUp = () => stalled.abort(new QuorateError('STORE_UNREACHABLE', why));
   const timer = setTimeout(giveUp, patienceMinutes * 60_000);
   return {
@@ -51,7 +45,7 @@ function patient(signal: AbortSignal) {
   };
 }
 
-/** What all kinds have in common: the prefix, named errors, and streams that tell when they are not whole. */
+/** Adds the prefix, error codes and detection of truncated streams to any store. */
 function below(prefix: string | undefined, store: Store): Store {
   const start = prefix ? `${prefix.replace(/\/$/, '')}/` : '';
   const named = async <Answer>(
@@ -91,7 +85,7 @@ function below(prefix: string | undefined, store: Store): Store {
         return error;
       };
       const body = passOn(source, signal, moved, noted);
-      // The client may have stopped listening by then; all it was told is thrown below.
+      // The SDK may no longer listen. The error is thrown below.
       body.on('error', () => undefined);
       try {
         await named(signal, () => store.write(start + name, body, signal));
@@ -131,14 +125,14 @@ function below(prefix: string | undefined, store: Store): Store {
   };
 }
 
-/** The same bytes, with errors as `change` makes them. A source that is closed before its end is an error, too. */
+/** Maps a stream's errors. A premature close is an error too. */
 function passOn(
   source: Readable,
   signal: AbortSignal,
   moved: () => void,
   change: (error: unknown) => unknown,
 ): Readable {
-  // It may fail before anybody reads, who is then told by the loop.
+  // An early error surfaces in the loop.
   source.on('error', () => undefined);
   async function* blocks() {
     try {
@@ -147,7 +141,7 @@ function passOn(
         yield block;
       }
     } catch (error) {
-      // Whoever closes what is passed on closes the source, too, which is no failure of it.
+      // A consumer that closes the stream is not a failure of the source.
       throw passed.destroyed ? error : change(error);
     }
   }

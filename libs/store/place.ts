@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Where backups are kept, as a spec says it: just one of these. Pure: nothing here speaks to a store. */
+/** The schema of a backup destination. Pure. */
 
 const prefix = z.string().optional().describe('Path prefix under which everything is stored.');
 const secret = (entries: string) =>

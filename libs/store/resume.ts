@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isError } from '../errors/catalogue.ts';
 import { storeErrorOf } from './errors.ts';
 
-/** A download is given up after so many cuts in a row without a byte between them. */
+/** The limit on consecutive disconnects without progress. */
 const mostCuts = 5;
 
 /** The bytes of `first`, and after a cut connection the `rest` of them. */
@@ -12,7 +12,7 @@ export function resuming(
   rest: (readBytes: number) => Promise<Readable>,
   signal: AbortSignal,
 ): Readable {
-  // It may fail before it is read. The loop is told then.
+  // An early error surfaces in the loop.
   const watched = (stream: Readable) => addAbortSignal(signal, stream).on('error', () => undefined);
   let source: Readable | undefined = watched(first);
   async function* blocks() {

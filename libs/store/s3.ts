@@ -8,8 +8,8 @@ import { entryOf } from './secret.ts';
 import { beginningOf, checkRange, rangeFrom, type Store } from './store.ts';
 
 /**
- * Two parts are in memory, so they are small; but there are 10,000 at most. Behind 78 GiB they are larger, and an object has up to 703 GiB.
- * Cloudflare's R2 wants all of them to be of one size, and takes no more than the first 78.
+ * Parts are small, because two are in memory. S3 allows 10,000, so they grow after 78 GiB, for up to 703 GiB.
+ * Cloudflare R2 requires equal parts, so its limit is 78 GiB.
  */
 const partBytes = (index: number): number => (index < 5000 ? 16 : 128) << 20;
 
@@ -36,13 +36,13 @@ export async function openS3(
     followRegionRedirects: true,
     forcePathStyle,
     ...(endpoint !== undefined && { endpoint }),
-    // Files of Amazon's own tools are read by its client, see the pod of a backup.
+    // The SDK reads mounted AWS credentials files itself.
     ...(secret !== undefined && !entries['credentials'] && { credentials: credentialsIn(entries) }),
     // The signature covers each part's SHA-256 already, and not every store knows the others.
     requestChecksumCalculation: 'WHEN_REQUIRED',
     responseChecksumValidation: 'WHEN_REQUIRED',
     requestHandler: { connectionTimeout: 10_000 },
-    // Some seconds in all; the usual three are over within a tenth of one.
+    // Retries for a few seconds. The default three attempts take 0.1 s.
     maxAttempts: 8,
   });
   return {
@@ -72,7 +72,7 @@ export async function openS3(
         const whole = { Bucket, Key, UploadId, MultipartUpload: { Parts } };
         await client.completeMultipartUpload(whole, { abortSignal });
       } catch (error) {
-        // A part that comes later would stay, and cost money.
+        // A part that arrives after the abort would stay, and be billed.
         await sending.catch(() => undefined);
         const briefly = { abortSignal: AbortSignal.timeout(abortTimeoutMs) };
         if (UploadId)
@@ -112,10 +112,10 @@ export async function openS3(
   };
 }
 
-/** What the surroundings say, e.g. the service account's role. Amazon leads from there to the right one. */
+/** The ambient region. S3 redirects from there to the bucket's. */
 const knownRegion = () => new S3().config.region().catch(() => 'us-east-1');
 
-/** The archived operators, whose kinds we serve, have other names for the same. */
+/** Also accepts the key names of the CoreOS and Oracle operators. */
 function credentialsIn(entries: Record<string, string>) {
   const sessionToken = entries['AWS_SESSION_TOKEN']?.trim();
   return {

@@ -4,6 +4,6 @@ import { QuorateError } from '../errors/catalogue.ts';
 export function entryOf(secret: Record<string, string>, ...names: [string, ...string[]]): string {
   const found = names.map((name) => secret[name]?.trim()).find(Boolean);
   if (found === undefined)
-    throw new QuorateError('CONFIG_INVALID', `the Secret of the store for backups has no ${names[0]}`);
+    throw new QuorateError('CONFIG_INVALID', `the Secret of the backup storage has no ${names[0]}`);
   return found;
 }

@@ -1,21 +1,12 @@
 import type { Readable } from 'node:stream';
 
-/**
- * Keeps objects by name. Everything rejects with an error of the catalogue (STORE_…, BACKUP_MISSING), or with the signal's
- * reason once that is aborted.
- */
+/** Object storage. Methods reject with a catalogue error (STORE_…, BACKUP_MISSING), or with the signal's reason. */
 export interface Store {
-  /**
-   * Whole or not at all: where the source or the connection breaks, no object of that name appears. Rejects with the error
-   * of the source as it is.
-   */
+  /** Atomic: after a failure, no object appears. An error of the source is passed through. */
   write(name: string, source: Readable, signal: AbortSignal): Promise<void>;
-  /**
-   * From byte `offset` on. Rejects with BACKUP_MISSING where there is none. Where the connection breaks for good, the stream fails;
-   * it never just ends.
-   */
+  /** Rejects with BACKUP_MISSING if it does not exist. A truncated download always fails the stream. */
   read(name: string, signal: AbortSignal, offset?: number): Promise<Readable>;
-  /** All below the folder, in any depth; all there are for ''. With `*` at its end, all whose names begin like that. */
+  /** Lists recursively, or everything for ''. A trailing `*` makes it a name prefix. */
   list(folder: string, signal: AbortSignal): Promise<{ name: string; sizeBytes: number }[]>;
   /** Does nothing if it is gone. */
   delete(name: string, signal: AbortSignal): Promise<void>;
@@ -33,6 +24,5 @@ export function checkRange(offset: number, contentRange: string | null | undefin
     throw new Error('the connection was cut, and the store cannot resume a download');
 }
 
-/** How the names of all objects below a folder begin. */
 export const beginningOf = (folder: string): string =>
   folder.endsWith('*') ? folder.slice(0, -1) : folder && `${folder.replace(/\/$/, '')}/`;

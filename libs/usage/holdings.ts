@@ -7,20 +7,19 @@ import { amountOf } from '../members/spec/quantity.ts';
 import type { Engine } from '../reconciler/contract.ts';
 import { amountsOf } from './sample.ts';
 
-/** A pod, a claim or a backup that is there at present. */
+/** An existing pod, PVC or backup. */
 export interface Holding {
   /** Of its cluster. */
   key: string;
-  /** Since when it is there, in milliseconds since 1970. */
+  /** Its creation time, in Unix milliseconds. */
   sinceMs: number;
   amounts: number[];
-  /** `<namespace>/<name>`, of a pod that has a node. Any other uses nothing. */
+  /** `<namespace>/<name>` of a scheduled pod. */
   pod?: string;
-  /** Of a claim. */
   claim?: { address: string; mount: Mount | undefined };
 }
 
-/** Where a running container has a claim. */
+/** A PVC's mount in a running container. */
 interface Mount {
   pod: { namespace: string; name: string; container: string };
   path: string;
@@ -47,7 +46,7 @@ export const addressOf = ({ metadata }: KubeObject): string => `${metadata.names
 
 const phaseOf = (pod: KubeObject): string => (pod['status'] as { phase?: string } | undefined)?.phase ?? '';
 
-/** Each with the address of its claim. */
+/** By `<namespace>/<name>` of the PVC. */
 function mountsOf(pod: KubeObject): [string, Mount][] {
   if (phaseOf(pod) !== 'Running') return [];
   const { namespace = '', name } = pod.metadata;
@@ -62,7 +61,7 @@ function mountsOf(pod: KubeObject): [string, Mount][] {
   );
 }
 
-/** What Kubernetes itself tells: what is asked for, and nothing of what is used. Throws as `Kube.list` does. */
+/** Reads requests, not usage. Throws as `Kube.list` does. */
 export async function readHoldings(
   kube: ReadableKube,
   engines: readonly Pick<Engine, 'name' | 'resource'>[],

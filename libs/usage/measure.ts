@@ -21,16 +21,16 @@ export interface Sampling {
   signal: AbortSignal;
 }
 
-/** What one pod or claim of a cluster uses. */
+/** The usage of one pod or PVC. */
 type Reading = { key: string } & Answer<number[]>;
 
 /** The names of more clusters would not fit into a sample. */
 const mostNamed = 1000;
-/** So many claims are measured at a time, each within so many milliseconds. */
+/** The concurrency and timeout of PVC measurements. */
 const measuredAtOnce = 5;
 const measureTimeoutMs = 20_000;
 
-/** What each cluster holds, with what it uses of that as far as it can be measured. Throws as `Kube.list` does. */
+/** Each cluster's requests, and its usage where measurable. Throws as `Kube.list` does. */
 export async function takeSample(
   kube: ReadableKube,
   engines: readonly Pick<Engine, 'name' | 'resource'>[],
@@ -90,7 +90,7 @@ async function measurePods(
   });
 }
 
-/** By `du`, since `df` tells of the node's whole disk where a volume is only a folder of that. */
+/** Uses `du`, because `df` reports the node's whole disk for a directory-backed volume. */
 async function measureClaims(
   kube: ReadableKube,
   holdings: Holding[],
@@ -105,7 +105,7 @@ async function measureClaims(
     const command = ['du', '-skx', mount.path];
     const ran = await answer(() => kube.exec(mount.pod, command, { timeoutMs: measureTimeoutMs, signal }));
     if (!ran.ok) return lacking(ran.error);
-    // It fails for lost+found, and for a file that goes meanwhile, and tells the sum of all else.
+    // `du` fails on lost+found and on vanishing files, but still prints the total.
     const kibibytes = /^(\d+)\s+\//m.exec(ran.value.output)?.[1];
     if (kibibytes === undefined) return lacking(`du exited with ${ran.value.exitCode}, and printed no size`);
     return { key, ok: true, value: amountsOf({ storageUsed: Number(kibibytes) * 1024 }) };

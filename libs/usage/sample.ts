@@ -1,9 +1,6 @@
 import { z } from 'zod';
 
-/**
- * What clusters hold, in this order wherever amounts are a list: processor in cores, all else in bytes. Samples are kept through
- * upgrades, so a new measure goes to the end.
- */
+/** The order of amounts in a sample. CPU is in cores, the rest in bytes. Samples are stored, so only append. */
 export const measures = [
   'cpuAsked',
   'cpuUsed',
@@ -16,7 +13,7 @@ export const measures = [
 
 export type Measure = (typeof measures)[number];
 
-/** What has to be measured, and may fail by itself. All else stands in the objects of Kubernetes. */
+/** The measurements that can fail independently. */
 export const meters = ['pods', 'claims'] as const;
 
 export type Meter = (typeof meters)[number];
@@ -34,20 +31,20 @@ export const sum = (one: readonly number[] | undefined, other: readonly number[]
   measures.map((_, index) => (one?.[index] ?? 0) + (other[index] ?? 0));
 
 const lack = z.object({
-  /** Of the first pod or claim that was not measured. */
+  /** For the first pod or PVC that was not measured. */
   why: z.string(),
-  /** The clusters that have such a one. Without it, that may be any. */
+  /** The affected clusters. If absent, any may be. */
   keys: z.array(z.string()).optional(),
 });
 
 export type Lack = z.infer<typeof lack>;
 
-/** What all clusters of a kube held at one moment. Amounts are lists, so that ten thousand clusters fit into one message. */
+/** Amounts are lists, so that 10,000 clusters fit in one message. */
 export const usageSample = z.object({
   /** Absent in format 1. */
   format: z.literal(1).optional(),
   atMs: z.number(),
-  /** When the next one is due, after this. */
+  /** The sampling interval. */
   everyMs: z.number(),
   /** What is missing in the amounts. */
   lacks: z.partialRecord(z.enum(meters), lack).default({
@@ -60,5 +57,5 @@ export const usageSample = z.object({
 
 export type UsageSample = z.infer<typeof usageSample>;
 
-/** Until when the next sample is only late, and not missing. In milliseconds since 1970. */
+/** When the next sample counts as missing, in Unix milliseconds. */
 export const overdueAtMs = ({ atMs, everyMs }: UsageSample): number => atMs + 2 * everyMs + 10_000;

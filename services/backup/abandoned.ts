@@ -3,7 +3,7 @@ import { clusterFolder, type TakeJob } from '../../libs/members/backup/job.ts';
 import { timeInName } from '../../libs/members/backup/time-name.ts';
 import type { Store } from '../../libs/store/store.ts';
 
-/** After so long, no attempt can be under way any more. */
+/** No attempt runs for this long. */
 export const abandonedMs = 7 * 24 * 3_600_000;
 
 /** Each attempt has a folder `<time>-<Backup>-<attempt>`. */
@@ -21,7 +21,7 @@ function isAbandoned({ folder, fileOf, isDated }: TakeJob, name: string): boolea
   return isEarlier || timeInName(folder) - timeInName(otherFolder) > abandonedMs;
 }
 
-/** A pod that is killed leaves the parts of its upload behind. A backup is as good if they cannot be removed. */
+/** A killed pod leaves its upload parts behind. Failing to remove them does not fail the backup. */
 export async function abortAbandoned(job: TakeJob, store: Store, signal: AbortSignal): Promise<void> {
   const below = job.fileOf ? `${job.folder}*` : clusterFolder(job.cluster);
   const briefly = AbortSignal.any([signal, AbortSignal.timeout(20_000)]);

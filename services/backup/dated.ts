@@ -3,7 +3,7 @@ import type { TakeJob } from '../../libs/members/backup/job.ts';
 import type { Copy } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 
-/** Files that stand beside each other in the store, each a backup of its own: revision and time follow their common name. */
+/** Single-file backups, named by a common prefix, the revision and the time. */
 
 /** E.g. `orders_v2041_2026-12-17-03:00:00`. */
 export const datedName = ({ folder }: TakeJob, { revision }: Copy, now: Date): string =>
@@ -11,10 +11,7 @@ export const datedName = ({ folder }: TakeJob, { revision }: Copy, now: Date): s
 
 const behindName = /^_v\d+_(\d{4}-\d\d-\d\d-\d\d:\d\d:\d\d)$/;
 
-/**
- * Deletes all but the newest of one name, as many as `keep` says. Times tell which are newer, not revisions. Never rejects: says
- * why some are still there.
- */
+/** Keeps the newest `keep` files, by time. Never rejects: it returns the error instead. */
 export async function deleteOldFiles(options: {
   job: TakeJob;
   newest: string;

@@ -11,7 +11,7 @@ import { readManifest } from './read.ts';
 
 const unitsMs: Record<string, number> = { h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_000 };
 
-/** Of the log, there are thousands of pieces a day. */
+/** The archive has thousands of segments a day. */
 const mostPiecesAtOnce = 20;
 
 interface Old {
@@ -22,21 +22,20 @@ interface Old {
   signal: AbortSignal;
 }
 
-/** So many go at once: their names are among the pod's last words, of which Kubernetes keeps 4096 bytes. The rest goes next time. */
+/** Their names must fit in the 4096 bytes of the termination message. The rest are deleted next time. */
 const mostAtOnce = 10;
 
-/** What became of older backups. */
 export interface Tidied {
-  /** The folders of those that are no more. */
+  /** The folders of the deleted backups. */
   deleted: string[];
-  /** Why others are still there that should not be. */
+  /** Why expired backups remain. */
   trouble?: string;
 }
 
 /**
- * Deletes older backups of this very cluster, as many as `keep` leaves over. Only those go that were made to be deleted some
- * day, which their manifests say. What is as new as the one just made stays, and what is being restored. The log goes with the oldest
- * backup that needs it: one that is to stay for ever needs it while it is being restored. Never rejects: a backup is as good where older ones cannot be deleted.
+ * Applies `keep` to this cluster's older backups. It deletes only those whose manifest allows it, and none that is
+ * being restored. The archive is pruned up to the oldest backup that needs it. A permanent backup needs it only during
+ * a restore. Never rejects, because retention must not fail a backup.
  */
 export async function deleteOld({ job, newest, store, signal }: Old): Promise<Tidied> {
   const { keep } = job;
@@ -54,11 +53,11 @@ export async function deleteOld({ job, newest, store, signal }: Old): Promise<Ti
     const home = clusterFolder(job.cluster);
     const files = (await store.list(home, signal)).map(({ name }) => name);
     const folders = [...new Set(files.map((name) => name.slice(0, name.lastIndexOf('/'))))]
-      // Another may have been made meanwhile, and counts itself as the newest.
+      // A newer backup applies its own retention.
       .filter((folder) => folder.startsWith(`${home}/`) && folder < job.folder)
       .sort()
       .reverse();
-    // As the folders say it, which one clock has named. That of this node may be years ahead.
+    // Uses the time in the folder's name, because this node's clock may be wrong.
     const nowMs = timeInName(job.folder);
     const leaving: string[] = [];
     const withLog = new Map([[job.folder, newest]]);
@@ -84,16 +83,16 @@ export async function deleteOld({ job, newest, store, signal }: Old): Promise<Ti
     }
     for (const folder of leaving.slice(-mostAtOnce)) {
       const own = (await store.list(folder, signal)).map(({ name }) => name);
-      // Somebody may have begun to restore it since the first list was read.
+      // A restore may have started since the first list.
       if (isNeeded(own, nowMs)) continue;
-      // The manifest first: without it, what may be left is no backup that looks whole.
+      // Delete the manifest first, so that a partial backup never looks complete.
       own.sort((name) => (name.endsWith(`/${manifestName}`) ? -1 : 1));
       for (const [index, name] of own.entries()) {
         await store.delete(name, signal);
         if (index === 0) deleted.push(folder);
       }
     }
-    // One that could not be read may need it, too.
+    // An unreadable backup may still need the archive.
     if (trouble !== undefined) return;
     const oldest = [...withLog].findLast(([folder]) => !deleted.includes(folder))?.[1] ?? newest;
     const pieces = piecesBefore(oldest, piecesIn(files)).map(pieceName);

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { type FetchJob, shareOf } from '../../libs/members/backup/job.ts';
 import { objectOf, partsOf, type Reading, readPart } from './read.ts';
 
-/** The folder in that of the data where the files of a backup lie until the member has begun with them. */
+/** The subfolder of the data directory that holds the backup during a restore. */
 export const fetchedFolder = 'backup';
 
 /**
- * Fetches a member's share of a backup into the data folder that it is to begin with. Each file appears when it is whole and as it
- * was kept, so this may be ended and begun again at any time.
+ * Downloads a member's share of a backup. Each file appears only after it is verified, so this can be interrupted and
+ * repeated.
  */
 export async function fetchBackup(
   options: Reading & { job: FetchJob; isEachAlone?: true | undefined },

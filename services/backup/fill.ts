@@ -4,7 +4,7 @@ import type { FillJob, FillProgress } from '../../libs/members/backup/job.ts';
 import type { Access, Copying, KeptPart, WholeCheck } from '../../libs/reconciler/backup.ts';
 import { objectOf, partsOf, type Reading, readPart } from './read.ts';
 
-/** Brings a backup into a new cluster whose members serve. A damaged one is refused before any of it gets there. */
+/** Loads a backup into a new, running cluster, after verifying all of it. */
 export async function fill(
   options: Reading & { job: FillJob; progress: (said: FillProgress) => void },
   copying: Copying,
@@ -12,7 +12,7 @@ export async function fill(
 ): Promise<void> {
   const { job, store, cipher, signal, progress } = options;
   if (!copying.fill)
-    throw new QuorateError('CONFIG_INVALID', `members of ${job.engine} begin with their backup`);
+    throw new QuorateError('CONFIG_INVALID', `${job.engine} does not support a logical restore`);
   const parts = await partsOf(options);
   const sizeBytes = parts.reduce((sum, part) => sum + part.sizeBytes, 0);
   const reading = (name: string) => ({ store, cipher, name: objectOf(job, name), signal });
@@ -30,7 +30,7 @@ export async function fill(
         await Promise.all([
           readPart({ ...reading(name), check: sent(name, check()), target }),
           use(target).catch((error: Error) => {
-            // Else the store would wait for ever to be read on.
+            // Otherwise the download would block forever.
             target.destroy(error);
             throw error;
           }),
@@ -43,7 +43,7 @@ export async function fill(
   await copying.fill(job.hosts, kept, access);
 }
 
-/** Lets the checks of files tell how much of all has passed them. A file that is read again counts from its beginning. */
+/** Reports the progress of the integrity checks. A reread file counts from zero. */
 function counting(sizeBytes: number, tell: (percent: number) => void) {
   const bytesOf = new Map<string, number>();
   let doneBytes = 0;

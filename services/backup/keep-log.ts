@@ -9,10 +9,10 @@ import type { Access, LogBlock, WrittenLog } from '../../libs/reconciler/backup.
 import type { Store } from '../../libs/store/store.ts';
 import type { Cipher } from './read.ts';
 
-/** So much of the log is in memory at most, and in one object. */
+/** The size limit of a segment, which is buffered in memory. */
 const mostBytes = 16 << 20;
 
-/** How long to wait after a failure, in milliseconds. */
+/** The retry delay. */
 const pauseMs = 1000;
 
 interface Keeping {
@@ -20,16 +20,16 @@ interface Keeping {
   log: WrittenLog;
   store: Store;
   cipher: Cipher | undefined;
-  /** Asked for each time anew: what it takes to come to members changes. */
+  /** A function, because credentials rotate. */
   access(): Access;
   signal: AbortSignal;
-  /** What others may know of it. */
+  /** The progress that the pod reports. */
   told: LogProgress;
 }
 
 /**
- * Keeps the log of a cluster for as long as that lives. What is not in the store yet is asked for again after each failure, also by
- * another pod: so nothing is ever missing between two pieces. Where it is gone, another stretch begins.
+ * Archives the WAL or binlog continuously. After a failure, any pod resumes at the last stored segment, so there are no
+ * gaps. If that position no longer exists, a new stretch starts.
  */
 export async function keepLog(keeping: Keeping): Promise<never> {
   const { job, log, access, told, signal } = keeping;
@@ -39,7 +39,7 @@ export async function keepLog(keeping: Keeping): Promise<never> {
     try {
       if (!isKnown) last = await lastOf(keeping, home);
       isKnown = true;
-      // One of which nothing is kept yet begins now.
+      // A stretch without segments starts now.
       if (!last?.number) last = firstOf(`${home}/${timeName(Date.now())}-${job.life}`);
       const place = last.number > 0 ? { file: last.file, offset: last.offset + last.sizeBytes } : undefined;
       Object.assign(told, { sinceMs: timeInName(last.stretch), untilMs: place && last.untilMs });
@@ -60,16 +60,16 @@ export async function keepLog(keeping: Keeping): Promise<never> {
   }
 }
 
-/** It is behind when nothing was kept for so long, in milliseconds. */
+/** The archive counts as behind after this long without a segment. */
 const lateMs = 60_000;
 
-/** What others are told of it: little that changes while all is well. */
+/** The reported progress stays constant while archiving is healthy. */
 export const saidOf = ({ sinceMs, untilMs, trouble }: LogProgress, nowMs: number): LogProgress =>
   untilMs !== undefined && nowMs - untilMs < lateMs
     ? { sinceMs }
     : { ...(untilMs !== undefined && { sinceMs, untilMs }), trouble };
 
-/** Before the first piece of a stretch there is one of nothing. */
+/** An empty segment that precedes the first of a stretch. */
 const firstOf = (stretch: string): LogPiece => ({
   stretch,
   number: 0,
@@ -81,8 +81,8 @@ const firstOf = (stretch: string): LogPiece => ({
 });
 
 /**
- * Two pods may have kept the same for a moment: what follows the shorter piece follows both. Where another life was the last, this one
- * begins anew: a backup made since then belongs to that one.
+ * Two pods may briefly archive the same range, so resume after the shorter segment. If another incarnation of the
+ * cluster wrote last, start a new stretch: later backups belong to that incarnation.
  */
 async function lastOf({ job, store, signal }: Keeping, home: string) {
   const pieces = piecesIn((await store.list(home, signal)).map(({ name }) => name));
@@ -95,7 +95,7 @@ async function lastOf({ job, store, signal }: Keeping, home: string) {
 
 type Piece = LogPiece & { blocks: Buffer[] };
 
-/** Puts blocks together until something was confirmed with them, until they are many, or until the next file begins. */
+/** A segment ends at a block with a commit time, at the size limit, or at the next file. */
 async function* piecesOf(blocks: AsyncIterable<LogBlock>, before: LogPiece): AsyncGenerator<Piece> {
   let piece: Piece | undefined;
   let { number, untilMs } = before;

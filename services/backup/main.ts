@@ -41,13 +41,15 @@ import { entriesIn } from './secrets.ts';
 import { databasesOf, take } from './take.ts';
 
 /**
- * What runs in the pods of backups: `take` makes one, `verify` reads one, `fetch` and `settle` let a member begin with one, and `read`
- * reads what it has then; `load` brings one of some databases into a cluster that runs, and `fill` a whole one into a new cluster;
- * `log` keeps what is written between them, and `reach` looks whether that leads to a moment. The job is in the environment, secrets are mounted as
- * files, and the last words of the process are what a pass reads of it.
+ * The entrypoint of backup and restore pods:
+ * - `take` creates a backup, and `verify` reads one.
+ * - `fetch` and `settle` restore a member's data directory. `read` reads a restored cluster.
+ * - `load` restores some databases into a running cluster, and `fill` a whole backup into a new one.
+ * - `log` archives the WAL or binlog, and `reach` checks that the archive covers a target time.
+ *
+ * The job is in the environment, Secrets are mounted, and the result is the termination message.
  */
 
-/** What Kubernetes keeps of the last words of a container (its field `terminationMessagePath`). */
 const lastWordsFile = '/dev/termination-log';
 
 const [, , command, address = ''] = process.argv;
@@ -63,10 +65,10 @@ async function run(signal: AbortSignal): Promise<void> {
       message: [messageOf(error), known?.help].filter(Boolean).join('. ').slice(0, 2000),
       retryable: known?.retryable ?? true,
     };
-    // A pod of its own is read by a pass; what runs before a member is for people.
+    // A reconcile parses the result of a job pod. That of an init container is for users.
     const isAsked = command !== 'fetch' && command !== 'settle';
     writeFileSync(lastWordsFile, isAsked ? JSON.stringify(failed) : failed.message);
-    // Whoever is asked to stop has not done the work, and what comes next must not take it for done.
+    // An interrupted job must not look successful.
     if (signal.aborted) process.exit(1);
     throw error;
   }
@@ -113,7 +115,7 @@ async function work(signal: AbortSignal): Promise<object | undefined> {
   }
   const job = jobAs<FetchJob>(fetchJob);
   const { settle, hasBegun, beginAgain, file, log, isEachAlone } = await copyingOf(job.engine);
-  // A member that runs as another user comes to its files by their group (`fsGroup`).
+  // A member with another uid accesses the files through `fsGroup`.
   process.umask(0o002);
   if (command === 'settle') await settle?.(job.dataFolder);
   else if (!hasBegun?.(job.dataFolder)) {
@@ -143,9 +145,9 @@ async function takeFrom(job: TakeJob, ended: AbortSignal) {
 
 async function logOf(job: LogJob, signal: AbortSignal): Promise<undefined> {
   const { log } = await copyingOf(job.engine);
-  if (!log) throw new QuorateError('CONFIG_INVALID', `${job.engine} has no log that could be kept`);
+  if (!log) throw new QuorateError('CONFIG_INVALID', `${job.engine} does not support continuous archiving`);
   const told: LogProgress = {};
-  // Kubernetes asks, too: whether it has fallen behind.
+  // Also serves the readiness probe, which fails if archiving is behind.
   tell((_request, reply) => {
     const said = saidOf(told, Date.now());
     reply.statusCode = said.trouble === undefined && said.untilMs === undefined && said.sinceMs ? 200 : 503;
@@ -154,14 +156,14 @@ async function logOf(job: LogJob, signal: AbortSignal): Promise<undefined> {
   return keepLog({ ...(await placeOf(job)), job, log, access: () => accessFor(job, signal), signal, told });
 }
 
-/** Answers whoever asks how far it is. */
+/** Serves the progress over HTTP. */
 function tell(answer: RequestListener): void {
   const server = createServer(answer);
   const [host, port] = [
     address.slice(0, address.lastIndexOf(':')),
     address.slice(address.lastIndexOf(':') + 1),
   ];
-  // In the sandbox, another program of the machine may have the port. Nobody depends on hearing how far it is.
+  // In the sandbox the port may be taken. Progress is optional.
   server.on('error', () => undefined);
   server.listen(Number(port), host);
 }
@@ -169,7 +171,7 @@ function tell(answer: RequestListener): void {
 function accessFor({ tls }: Pick<TakeJob, 'tls'>, signal: AbortSignal): Access {
   const passwords = entriesIn(folders.password);
   return {
-    // Where members have a password of their own, a copy is a matter of theirs.
+    // Backups use the members' password, if there is one.
     password: passwords['members'] ?? passwords['password'],
     tls: tls && tlsIn(entriesIn(folders.tls), tls),
     signal,

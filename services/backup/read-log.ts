@@ -17,19 +17,19 @@ import type { WrittenLog } from '../../libs/reconciler/backup.ts';
 import { fetchedFolder } from './fetch.ts';
 import { checkPart, type Reading, readManifest, readPart } from './read.ts';
 
-/** The log that brings a backup to a moment: looked for, checked, and fetched. */
+/** Finds, verifies and downloads the archive segments for PITR. */
 
-/** What was written at this moment is kept by then, in milliseconds, if it ever is. */
+/** How long to wait for the archive to reach a recent target time. */
 const patienceMs = 60_000;
 
-/** So many pieces are read at once: most of them are small. */
+/** Most segments are small, so they are read concurrently. */
 const mostAtOnce = 16;
 
 const isRecent = (ms: number): boolean => Math.abs(Date.now() - ms) < patienceMs;
 
 /**
- * Rejects with LOG_MISSING where the moment cannot be reached. One that has just passed is waited for. Rejects with VOLUME_TOO_SMALL where
- * no member could begin with all this.
+ * Rejects with LOG_MISSING if the archive does not cover the target time, and with VOLUME_TOO_SMALL if the restore
+ * would not fit.
  */
 export async function findLog({ job, store, signal }: Reading, at: string): Promise<LogPiece[]> {
   const backup = await readManifest(store, job.folder, signal);
@@ -45,16 +45,15 @@ export async function findLog({ job, store, signal }: Reading, at: string): Prom
   }
 }
 
-/** The backup is there as it was kept, and beside it what is made of it. */
+/** The volume must hold both the backup and the data directory built from it. */
 export function checkRoom({ roomBytes }: VerifyJob, { parts }: Manifest, pieces: LogPiece[]): void {
   const sum = (some: { sizeBytes: number }[]) => some.reduce((bytes, { sizeBytes }) => bytes + sizeBytes, 0);
   const [backup, log] = [sum(parts), sum(pieces)];
   if (roomBytes === undefined || 2 * backup + log <= roomBytes) return;
-  const needed = `twice ${sizeText(backup)} of the backup${log > 0 ? `, and ${sizeText(log)} that were written since` : ''}`;
+  const needed = `twice ${sizeText(backup)} of the backup${log > 0 ? `, plus ${sizeText(log)} of archived log` : ''}`;
   throw new QuorateError('VOLUME_TOO_SMALL', `${sizeText(roomBytes)} are less than ${needed}`);
 }
 
-/** Does `read` with all pieces, some at once. */
 async function inTurn(pieces: LogPiece[], read: (piece: LogPiece) => Promise<void>): Promise<void> {
   for (let index = 0; index < pieces.length; index += mostAtOnce)
     await Promise.all(pieces.slice(index, index + mostAtOnce).map(read));
@@ -70,7 +69,7 @@ export async function verifyLog(reading: Reading, at: string): Promise<void> {
   await inTurn(await findLog(reading, at), (piece) => readPart(partOf(reading, piece)));
 }
 
-/** The files are in `log` beside those of the backup when they are whole, and the moment is in `until`. They are fetched once. */
+/** Downloads once into the folder `log`, and writes the target time to the file `until`. */
 export async function fetchLog(
   reading: Reading & { job: FetchJob; log?: WrittenLog | undefined },
   at: string,

@@ -10,20 +10,19 @@ import { type Manifest, manifest, manifestName } from '../../libs/members/backup
 import type { Copying, WholeCheck } from '../../libs/reconciler/backup.ts';
 import type { Store } from '../../libs/store/store.ts';
 
-/** How backups are hidden from whoever has the store. */
 export interface Cipher {
   encrypt(): Duplex;
   decrypt(): Duplex;
 }
 
-/** The manifest of the backup in this folder. Throws BACKUP_MISSING where there is none, BACKUP_DAMAGED where it is not one, and FORMAT_NEWER. */
+/** Throws BACKUP_MISSING, BACKUP_DAMAGED or FORMAT_NEWER. */
 export async function readManifest(store: Store, folder: string, signal: AbortSignal): Promise<Manifest> {
   const name = `${folder}/${manifestName}`;
   const found = await readJson(await store.read(name, signal), name);
   refuseNewer(name, (found as { format?: unknown } | null)?.format, manifest.shape.format.value);
   const read = manifest.safeParse(found);
   if (!read.success)
-    throw new QuorateError('BACKUP_DAMAGED', `${name} is no manifest: ${read.error.message}`);
+    throw new QuorateError('BACKUP_DAMAGED', `${name} is not a valid manifest: ${read.error.message}`);
   return read.data;
 }
 
@@ -31,7 +30,7 @@ async function readJson(source: Readable, name: string): Promise<unknown> {
   try {
     return await json(source);
   } catch (error) {
-    if (error instanceof SyntaxError) throw new QuorateError('BACKUP_DAMAGED', `${name} is no JSON`);
+    if (error instanceof SyntaxError) throw new QuorateError('BACKUP_DAMAGED', `${name} is not JSON`);
     throw error;
   }
 }
@@ -42,13 +41,13 @@ export const objectOf = (
   part: string,
 ): string => (fileOf ? folder : `${folder}/${part}`);
 
-/** Whether a file is what the manifest says. */
+/** Checks a file against the manifest's checksum. */
 export function checkPart({ sha256 }: Manifest['parts'][number]): WholeCheck {
   const hash = createHash('sha256');
   return { update: (block) => void hash.update(block), isWhole: () => hash.digest('hex') === sha256 };
 }
 
-/** Reads one file of a backup to its end, into `target` where one is given. Throws BACKUP_DAMAGED where it is not as it was kept. */
+/** Reads a file in full, into `target` if given. Throws BACKUP_DAMAGED if verification fails. */
 export async function readPart(options: {
   store: Store;
   cipher: Cipher | undefined;
@@ -68,19 +67,20 @@ export async function readPart(options: {
   await (cipher
     ? pipeline(source, cipher.decrypt(), measure, target, { signal })
     : pipeline(source, measure, target, { signal }));
-  if (!(await check.isWhole())) throw new QuorateError('BACKUP_DAMAGED', `${name} is not what was kept`);
+  if (!(await check.isWhole()))
+    throw new QuorateError('BACKUP_DAMAGED', `${name} failed its integrity check`);
 }
 
 export interface Reading {
   job: VerifyJob;
-  /** How the database's own files are checked. */
+  /** The integrity check of a single-file backup. */
   file?: Copying['file'];
   store: Store;
   cipher: Cipher | undefined;
   signal: AbortSignal;
 }
 
-/** The files of a backup, and how to tell of each that it is whole. Only a manifest knows their sizes. */
+/** The files and their integrity checks. Sizes are known only from a manifest. */
 export async function partsOf({ job, file, store, signal }: Reading) {
   if (job.fileOf && file) return [{ ...file, sizeBytes: 0 }];
   const { parts } = await readManifest(store, job.folder, signal);

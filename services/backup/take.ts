@@ -17,14 +17,13 @@ export interface Taking extends Access {
   store: Store;
   cipher: Cipher | undefined;
   now(): Date;
-  /** Told of all bytes that were copied so far, and of how many there will be, as far as that is known. */
   progress(doneBytes: number, expectedBytes: number | undefined): void;
 }
 
-/** Throws CONFIG_INVALID where the engine copies no databases by themselves. */
+/** Throws CONFIG_INVALID if the engine cannot back up single databases. */
 export function databasesOf({ databases }: Copying, engine: string): NonNullable<Copying['databases']> {
   if (databases) return databases;
-  throw new QuorateError('CONFIG_INVALID', `a cluster of ${engine} is copied as a whole`);
+  throw new QuorateError('CONFIG_INVALID', `${engine} can back up only a whole cluster`);
 }
 
 function copyFor({ job, copying, password, tls, signal }: Taking): Promise<Copy> {
@@ -33,13 +32,13 @@ function copyFor({ job, copying, password, tls, signal }: Taking): Promise<Copy>
   if (!job.isAlone) return copying.copy(job.hosts, access);
   const [host = ''] = job.hosts;
   if (copying.copyOf) return copying.copyOf(host, access);
-  const why = `what one member of ${job.engine} has is of no use without the others`;
+  const why = `${job.engine} cannot back up a single member`;
   throw new QuorateError('CONFIG_INVALID', why);
 }
 
 /**
- * Makes a backup: copies it from the database into the store without ever holding more than a few blocks, reads it back, and
- * only then writes the manifest that makes it one. After that, and never before, older ones are deleted.
+ * Streams a backup to the storage in constant memory, reads it back, and then writes the manifest. Retention is applied
+ * only after that.
  */
 export async function take(taking: Taking): Promise<Taken> {
   const { store, cipher, now, signal } = taking;
@@ -69,7 +68,8 @@ export async function take(taking: Taking): Promise<Taken> {
     for (const part of parts)
       await readPart({ store, cipher, name: nameOf(part), check: checkPart(part), signal });
   } catch (error) {
-    // Attempts that fail again and again would fill the store. A file without a manifest is as good as any, unless it is damaged.
+    // Repeated failures would fill the storage. A single-file backup needs no manifest, so it is kept unless it is
+    // corrupt.
     if (!job.fileOf || isError(error, 'BACKUP_DAMAGED')) await discard(copy.parts.map(nameOf), store);
     throw error;
   }
@@ -109,17 +109,17 @@ export async function take(taking: Taking): Promise<Taken> {
   return { ...taken, ...(await deleteOld({ job, newest: manifest, store, signal })) };
 }
 
-/** A backup is as good without. */
+/** Counting is optional. */
 async function countsOf(copy: Copy): Promise<Counts | undefined> {
   try {
     return await copy.counts?.();
   } catch (error) {
-    console.error(`what the backup has in it was not counted: ${messageOf(error)}`);
+    console.error(`the backup's content was not counted: ${messageOf(error)}`);
     return undefined;
   }
 }
 
-/** So long it may take to tidy up after a failure, in milliseconds: what is left then goes with older backups. */
+/** The timeout of the cleanup after a failure. Retention removes the rest. */
 const discardTimeoutMs = 10_000;
 
 async function discard(names: string[], store: Store): Promise<void> {
@@ -127,7 +127,7 @@ async function discard(names: string[], store: Store): Promise<void> {
   await Promise.all(names.map((name) => store.delete(name, signal))).catch(() => undefined);
 }
 
-/** Copies one file into the store. Where its source breaks, no such file appears there. */
+/** Uploads one file atomically. */
 async function keep(
   { name, open, mayBeEmpty }: CopyPart,
   { job, store, cipher, signal }: Taking,
@@ -145,12 +145,12 @@ async function keep(
   });
   const outgoing = new PassThrough();
   const chain: [Readable, ...Duplex[]] = [open(), measure, ...(cipher ? [cipher.encrypt()] : [])];
-  // Who reads a broken stream hears of it, and so does who waits for the whole.
+  // A broken stream fails both.
   const [copied, written] = await Promise.allSettled([
     pipeline([...chain, outgoing], { signal }),
     store.write(objectOf(job, name), outgoing, signal),
   ]);
-  // The store passes on why its source broke. If it fails itself, the copying learns only that nobody reads any more.
+  // The store's error has the root cause. The pipeline only sees that its reader has gone.
   if (written.status === 'rejected') throw written.reason;
   if (copied.status === 'rejected') throw copied.reason;
   if (sizeBytes === 0 && !mayBeEmpty)

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../libs/kube/object.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
 import type { WrittenCondition, WrittenStatus } from '../../libs/reconciler/next-status.ts';
 
-/** The most characters of an event's message that the Kubernetes API takes. */
+/** The API server's limit on an Event's message. */
 const longestMessage = 1024;
 
 interface Note {
@@ -13,11 +13,10 @@ interface Note {
 }
 
 /**
- * The Kubernetes Events of a decision, so that `kubectl describe` reads like a log: each step that changed
- * something or failed, and each condition that turned. Pure.
+ * One Event for each step that acted or failed, and for each condition that changed. Pure.
  *
- * Named after the decision, so that a record that comes twice makes them once; and so that the names sort in the
- * order of time, since kubectl sorts by whole seconds and keeps the order of the names within one.
+ * Names derive from the decision, so a redelivery creates no duplicates. They also sort by time, because kubectl orders
+ * Events of the same second by name.
  */
 export function eventsOf(
   decision: Decision,
@@ -27,7 +26,7 @@ export function eventsOf(
 ): KubeObject[] {
   const notes = [...stepNotes(decision), ...(after ? conditionNotes(before, after) : [])];
   const { apiVersion, kind, metadata } = resource;
-  // When it happened, which is not when this is written: after an outage, records are read later.
+  // The decision's time, because records are processed late after an outage.
   const time = `${new Date(decision.nowMs).toISOString().slice(0, 19)}Z`;
   return notes.map(({ type, reason, message }, index) => ({
     apiVersion: 'v1',
@@ -75,8 +74,8 @@ function stepNotes({ steps }: Decision): Note[] {
 }
 
 /**
- * Conditions whose turn people want to read of: which way is the good one, and the word when it no longer holds. What
- * they have asked for is no warning.
+ * The conditions that get Events: the good status, and the reason when they become False. A requested change is not a
+ * Warning.
  */
 const told: Record<string, { good: 'True' | 'False'; otherwise: string; asked?: true }> = {
   Available: { good: 'True', otherwise: 'Unavailable' },
@@ -103,7 +102,7 @@ function conditionNotes(before: WrittenStatus, after: WrittenStatus): Note[] {
   });
 }
 
-/** A condition that appears in its good state is no news, but for Available. */
+/** Only Available gets an Event when it first appears with its good status. */
 function hasTurned(
   previous: WrittenCondition | undefined,
   condition: WrittenCondition,

@@ -3,7 +3,7 @@ import type { Bus } from '../../libs/bus/bus.ts';
 import type { Kube } from '../../libs/kube/kube.ts';
 import { countDeadLetters, countRedeliveries } from '../../libs/service/metrics.ts';
 
-/** What makes of a kube one whose writes are counted; and the metrics of the bus that the observer listens to. */
+/** Registers the bus metrics, and returns a wrapper that counts status writes. */
 export function countingKubes(
   registry: Registry,
   bus: Pick<Bus, 'buriedCount' | 'redeliveredCount'>,

@@ -8,10 +8,9 @@ import type { Decision } from '../../libs/reconciler/decision.ts';
 import { nextStatus, shareOf, statusPatch, type WrittenStatus } from '../../libs/reconciler/next-status.ts';
 import { eventsOf } from './events.ts';
 
-/** The most times a status is written again because the resource changed in between. */
+/** The limit on retries after a conflict. */
 const attempts = 10;
 
-/** What the observer writes with and from. */
 export interface Writing {
   kube: Kube;
   engines: Engine[];
@@ -21,23 +20,19 @@ export interface Writing {
 }
 
 /**
- * Writes what a decision says about its resource: status and conditions first, then Events. Writes only to the
- * very resource that the decision was about, and nothing that would change nothing.
+ * Writes a decision's status, then its Events. It checks the resource's uid, and skips no-op writes.
  *
- * Any number of observers may do so at once, with the decisions of one cluster in any order and more than once, and
- * still a status never goes back, without a leader or a lock: the resource is read first (a), then the later
- * decisions (b), and what all of them say together is written only over the resource as it was read (c). Say that a
- * later decision's status was written before. If before (a), that decision was recorded by then, so (b) finds it; if
- * after (a), (c) is refused and everything begins again. Nothing is left out either: a later decision that says
- * everything is written by whoever has that one, and each record comes to some observer until it is acknowledged.
- * Later means later in the stream, which is the order of passes, because a pass holds its cluster until its record is
- * stored; where one was late, another pass of the cluster is recorded behind it (services/worker/outbox.ts).
- * A record with `nothingNew` counts among the later ones, and is not written by itself. An earlier one may be written just before
- * it is stored: that write is an event, and the pass that it wakes has news again.
+ * Observers need no leader or lock, and the status never regresses, even if records arrive twice or out of order. The
+ * resource is read (a), then the later decisions (b), and their combined status is written with the resourceVersion
+ * from (a) as a precondition (c). If a later decision was written before (a), then (b) finds it. If after, (c) fails
+ * and is retried. No decision is missed, because records are redelivered until acknowledged.
  *
- * Throws as the verbs of the kube do. What was refused may be tried again whenever that is: what is true by then is
- * written. Where a later decision says everything, it succeeds in place of this one, so that of a cluster whose
- * status is refused for long not every decision waits.
+ * Stream order is reconcile order, because a reconcile holds its lock until its record is stored. A late record is
+ * followed by another reconcile (services/worker/outbox.ts). A record with `nothingNew` counts as a later decision, but
+ * is not written itself. If an earlier one is written just before it, that write triggers another reconcile.
+ *
+ * Throws as `Kube` does, and is safe to retry at any time. It succeeds without writing if a later decision supersedes
+ * it, so records do not pile up while a status is rejected.
  */
 export async function writeDecision(writing: Writing, decision: Decision): Promise<void> {
   try {
@@ -59,7 +54,7 @@ async function write({ kube, engines, later, now }: Writing, decision: Decision)
     if (!resource || resource.metadata.uid !== decision.resource.uid) return;
     const before = (resource['status'] ?? {}) as WrittenStatus;
     const nowIso = `${now().toISOString().slice(0, 19)}Z`;
-    // Most decisions ask for the status that is there. To write nothing takes nothing back, whatever was decided later.
+    // Most decisions leave the status unchanged, and need no check for later ones.
     const isNews = nextStatus(before, [decision], nowIso) !== undefined;
     const after = !isNews ? undefined : nextStatus(before, await standingDecisions(decision, later), nowIso);
     try {
@@ -78,10 +73,7 @@ async function write({ kube, engines, later, now }: Writing, decision: Decision)
   }
 }
 
-/**
- * The decision and the later ones about its resource, in their order; none where a later one leaves nothing of it.
- * What says nothing of a status hides nothing: a lost task, a resource of another uid, before or after.
- */
+/** The decision and its successors, or none if one supersedes it. A lost task or another uid supersedes nothing. */
 async function standingDecisions(decision: Decision, later: Writing['later']): Promise<Decision[]> {
   if (shareOf(decision) === 'nothing') return [];
   const standing = [decision];
@@ -94,8 +86,8 @@ async function standingDecisions(decision: Decision, later: Writing['later']): P
 }
 
 /**
- * Why an Event may stay unwritten: it was written before the record came a second time; the namespace is going,
- * and nobody will read it; or somebody refuses it, and the status says all that must be known.
+ * Errors that skip an Event: it already exists, its namespace is terminating, or it is rejected. The status has what
+ * matters.
  */
 const forgoing = [
   'KUBE_EXISTS',

@@ -4,7 +4,7 @@ import type { Kube } from '../../libs/kube/kube.ts';
 import { resourceTypes } from '../../libs/kube/object.ts';
 import type { Refusal } from '../../libs/kube/registered/registration.ts';
 
-/** Tells on a Secret that registers nothing why that is, so that `kubectl describe` shows it; once for each reason. */
+/** Reports an invalid registration as an Event on its Secret, once per reason. */
 export async function tellRefusal(kube: Kube, { secret, error }: Refusal, now: Date): Promise<void> {
   const { name, namespace, uid, resourceVersion } = secret.metadata;
   const message = `${messageOf(error)}. ${error.help}`;

@@ -17,8 +17,8 @@ import { tellRefusal } from './refusal.ts';
 import type { observerSettings } from './settings.ts';
 
 /**
- * The observer: the only one who writes status, conditions and Kubernetes Events, from decision records. Any number
- * may run.
+ * The only writer of status, conditions and Kubernetes Events, which it derives from decision records. Any number may
+ * run.
  */
 export function observerService(engines: Engine[]): Service<typeof observerSettings> {
   return async ({ config, log, signal, health, metrics, tracing }) => {
@@ -52,7 +52,7 @@ export function observerService(engines: Engine[]): Service<typeof observerSetti
   };
 }
 
-/** The write of a decision's status as a part of its pass, where that is traced. */
+/** Traces the status write as a child of its reconcile. */
 function tracedWrite(tracing: Tracing, decision: Decision, write: () => Promise<void>): Promise<void> {
   const { traceId, spanId } = decision;
   if (spanId === undefined) return write();
@@ -60,7 +60,7 @@ function tracedWrite(tracing: Tracing, decision: Decision, write: () => Promise<
   return traced(tracing, 'write status', { parent, attributes: attributesOf(decision) }, write);
 }
 
-/** What cannot be read is put aside in its own turn. */
+/** An unreadable record is dead-lettered when it is itself delivered. */
 async function* readable(records: AsyncIterable<object>): AsyncGenerator<Decision> {
   for await (const record of records) {
     let decision: Decision;

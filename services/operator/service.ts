@@ -9,8 +9,8 @@ import { workerService } from '../worker/service.ts';
 import type { workerSettings } from '../worker/settings.ts';
 
 /**
- * The operator: watcher, worker and observer in one process. Each has its own connections, and they speak over the bus as
- * they do apart. It takes the settings of the worker, which include those of the other two. Where one fails, all end.
+ * Watcher, worker and observer in one process. They keep separate connections, and communicate over the bus. The
+ * worker's settings include the others'. If one fails, all stop.
  */
 export function operatorService(engines: Engine[], term?: Term): Service<typeof workerSettings> {
   const parts = {
@@ -24,7 +24,7 @@ export function operatorService(engines: Engine[], term?: Term): Service<typeof 
     const running = Object.entries(parts).map(([part, run]) => {
       const ready = (checks: Record<string, Check>) => {
         begun.set(part, checks);
-        // The worker needs every server that the others need, so a probe asks each of them once.
+        // The worker's readiness checks cover all servers.
         if (begun.size === Object.keys(parts).length) health.ready(begun.get('worker') ?? {});
       };
       return run({ ...context, config, log: log.child({ part }), health: { ...health, ready } });

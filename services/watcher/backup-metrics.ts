@@ -19,8 +19,7 @@ function successSeconds(last: Outcome): number | undefined {
 const failed = ({ isComplete }: Outcome): number => Number(!isComplete);
 
 /**
- * How the latest backup and the latest drill of each cluster ended. The resource of the cluster says it, and every watcher sees them
- * all: so the numbers are there again after any restart.
+ * The result of each cluster's latest backup and drill. It is read from the resources, so the metrics survive restarts.
  */
 export function backupMetrics(registry: Registry) {
   const clusters = new Map<string, Outcomes>();
@@ -76,7 +75,7 @@ export function backupMetrics(registry: Registry) {
       const labels = { kube, cluster_namespace: namespace, engine, cluster };
       clusters.set(subject, { labels, backup: parseOutcome(backup), drill: parseOutcome(drill) });
     },
-    /** This kube is not looked after any more. */
+    /** For a Kubernetes cluster that is no longer managed. */
     forget(kube: string): void {
       for (const [subject, { labels }] of clusters) if (labels.kube === kube) clusters.delete(subject);
     },

@@ -2,15 +2,14 @@ import type { EventEnvelope } from '../../libs/bus/envelope.ts';
 import { apiVersionOf, type KubeObject, type ResourceType } from '../../libs/kube/object.ts';
 import { isDeletion, versionOf } from './event.ts';
 
-/** What the stream does not tell yet: an object that is there, or the last event of one that is no more. */
+/** A change that the stream lacks: a current object, or the last event of a deleted one. */
 export type Missing =
   | { subject: string; type: 'added' | 'modified'; object: KubeObject }
   | { subject: string; type: 'vanished'; last: EventEnvelope };
 
 /**
- * Compares what Kubernetes lists of a kind with the last event of each subject. `last` must be read before the
- * list: what is newer in the stream than in the list would be overwritten by the older state. Deletions come
- * first, so that an object that was replaced under its name ends as the new one.
+ * Compares a list with the last event of each subject. Read `last` before the list, or an older state could overwrite a
+ * newer one. Deletions come first, so that a recreated object ends in its new state.
  */
 export function missingEvents(
   listed: ReadonlyMap<string, KubeObject>,

@@ -5,7 +5,6 @@ import { isError, messageOf, QuorateError } from '../../libs/errors/catalogue.ts
 import { backoffMs, wait } from '../../libs/service/backoff.ts';
 import { outlineOf } from './redact.ts';
 
-/** What cannot become an event, on its way to the stream DEAD. */
 export interface Burial {
   reason: string;
   detail: string;
@@ -14,12 +13,11 @@ export interface Burial {
 }
 
 /**
- * The watcher's side of the bus: every call is repeated, with the same id, until the bus has answered, so that
- * nothing is lost while NATS is away; the bus itself logs that outage. Where the signal is aborted, a call
- * throws the signal's reason.
+ * Retries every call with the same ID until NATS responds, so that an outage loses nothing. An aborted call throws the
+ * signal's reason.
  */
 export interface Delivery {
-  /** Where the event is too large for the bus, it is put aside, and one with an outline of the object takes its place. */
+  /** An oversized event is dead-lettered, and replaced by one with only the object's identity. */
   publish(subject: string, event: EventEnvelope, signal: AbortSignal): Promise<void>;
   bury(burial: Burial, signal: AbortSignal): Promise<void>;
   lastEvents(signal: AbortSignal): Promise<Map<string, EventEnvelope>>;
@@ -61,7 +59,6 @@ export function createDelivery(bus: Bus, kube: string): Delivery {
   };
 }
 
-/** Repeats `ask` until the bus answers. */
 async function answered<Answer>(ask: () => Promise<Answer>, signal: AbortSignal): Promise<Answer> {
   for (let attempt = 0; ; attempt++) {
     signal.throwIfAborted();

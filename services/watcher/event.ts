@@ -6,7 +6,7 @@ import { redact } from './redact.ts';
 
 export type ChangeType = 'added' | 'modified' | 'deleted';
 
-/** A kind to watch: all its objects where it is a custom resource of ours, else those that are labelled as ours. */
+/** Custom resources are all watched. Other kinds are selected by Quorate's label. */
 export interface WatchedKind {
   type: ResourceType;
   /** The engine whose clusters these are. */
@@ -16,14 +16,14 @@ export interface WatchedKind {
 /** What every event of one watcher has in common. */
 export interface EventContext {
   kube: string;
-  /** The engines there are, by `<group>/<kind>` of their resource. */
+  /** Engine names by `<group>/<kind>`. */
   engines: ReadonlyMap<string, string>;
   digestKey: string;
 }
 
 /**
- * The subject of an object's events, or why it has none: a word for the stream DEAD and a sentence. Whose object it is says
- * its owner; only of one without an owner its labels, which anybody may change.
+ * The subject of an object's events, or the reason to dead-letter it. The owner reference decides. Labels count only
+ * without one, because they are easily changed.
  */
 export function placeOf(
   object: KubeObject,
@@ -60,7 +60,7 @@ function clusterOf(
   return { engine: given[labels.engine], cluster: given[labels.cluster] };
 }
 
-/** The event of a change: the object as it may leave Kubernetes, under an id that every watcher would give it. */
+/** The object is redacted. Every watcher derives the same ID. */
 export function eventOf(
   object: KubeObject,
   type: ChangeType,
@@ -75,15 +75,15 @@ export function eventOf(
     type: `io.quorate.kube.${type}`,
     time: now.toISOString(),
     datacontenttype: 'application/json',
-    // Nobody changes an object by deleting it.
+    // managedFields do not record a deletion.
     ...(changedby !== '' && type !== 'deleted' && { changedby }),
     data: redact(object, digestKey),
   };
 }
 
 /**
- * Who wrote the object last, and when, from its `managedFields`, whose times are whole seconds: `kubectl-patch`, or
- * `quorate/status` where it was a subresource; more than one with commas between, and nobody where nothing is said.
+ * The last writers from `managedFields`, e.g. `kubectl-patch` or `quorate/status`. Timestamps have whole seconds, so
+ * there may be several, separated by commas.
  */
 export function lastChangeOf({ metadata }: KubeObject): { by: string; atMs: number | undefined } {
   const entries = (metadata.managedFields ?? []) as {
@@ -99,7 +99,7 @@ export function lastChangeOf({ metadata }: KubeObject): { by: string; atMs: numb
   return { by: [...new Set(names)].sort().join(','), atMs: Number.isNaN(atMs) ? undefined : atMs };
 }
 
-/** The deletion of an object that vanished unseen: with the last that is known of it. */
+/** A deletion event for an object that disappeared while unwatched. */
 export function vanishedEventOf(last: EventEnvelope, context: EventContext, now: Date): EventEnvelope {
   return { ...eventOf(last.data, 'deleted', context, now), data: last.data };
 }

@@ -22,40 +22,39 @@ import { redact } from './redact.ts';
 
 /** Publishes every change of the objects of one kind, one after the other, so that they stay in order. */
 export interface Follower {
-  /** What this watcher knows to be the last event of each living object: its subject and version. */
+  /** The subject and version of each existing object's last event. */
   readonly published: ReadonlyMap<string, string>;
   /**
-   * Notes which of the events published `before` are not in the stream's `last`, although nothing happened to
-   * their objects since, and returns how many. The next list publishes them again.
+   * Marks events that were published but are missing from the stream, and returns their number. The next list
+   * republishes them.
    */
   miss(before: ReadonlyMap<string, string>, last: ReadonlyMap<string, EventEnvelope>): number;
-  /** Lists, publishes what the stream does not tell yet, and goes on from there until the signal is aborted. */
+  /** Lists, publishes what the stream lacks, and then watches until the signal is aborted. */
   follow(signal: AbortSignal): Promise<void>;
 }
 
 export interface FollowerOptions {
   kube: WatchableKube;
   kind: WatchedKind;
-  /** The only one to look at; all of them without it. */
+  /** Defaults to all namespaces. */
   namespace?: string;
   context: EventContext;
   delivery: Delivery;
   tracing: Tracing;
   log: Log;
-  /** Where to tell that the API cannot be reached. */
   outage: Outage;
-  /** As of `watchObjects`. */
+  /** See `watchObjects`. */
   silenceMs?: number;
-  /** As of `runWatcher`. */
+  /** See `runWatcher`. */
   published?: (changed: KubeObject) => void;
-  /** As of `runWatcher`. */
+  /** See `runWatcher`. */
   seen?: (subject: string, resource?: KubeObject) => void;
 }
 
 export function createFollower(options: FollowerOptions): Follower {
   const { kube, kind, namespace, context, delivery, tracing, log, outage, silenceMs } = options;
   const published = new Map<string, string>();
-  /** Which version of an object is in DEAD, as long as the object is there: once is enough for each. */
+  /** Each version of an object is dead-lettered only once. */
   const buried = new Map<string, string>();
   /** Subjects of events that were removed from the stream. */
   const missed = new Set<string>();
@@ -63,7 +62,7 @@ export function createFollower(options: FollowerOptions): Follower {
   const addressOf = ({ metadata: { namespace = '', name } }: KubeObject): string =>
     [context.kube, kind.type.plural, namespace, name].join('/');
 
-  /** The subjects of the resources that `seen` was told of. */
+  /** The resources that were passed to `seen`. */
   const living = new Set<string>();
 
   function see(subject: string, resource?: KubeObject): void {
@@ -79,7 +78,7 @@ export function createFollower(options: FollowerOptions): Follower {
     if (subject === undefined) return;
     see(subject, type === 'deleted' ? undefined : object);
     await publish(subject, eventOf(object, type, context, new Date()), signal);
-    // Of a deletion, Kubernetes does not say when it was.
+    // A deletion has no timestamp to measure the lag from.
     if (type !== 'deleted') options.published?.(object);
   }
 
@@ -109,7 +108,7 @@ export function createFollower(options: FollowerOptions): Follower {
         await publish(subject, vanishedEventOf(change.last, context, new Date()), signal);
       } else {
         const event = eventOf(change.object, change.type, context, new Date());
-        // NATS still remembers the id of an event that somebody removed, and would take it for a duplicate.
+        // NATS still deduplicates by the ID of a removed event.
         const id = missed.has(subject) ? `${event.id}/${event.time}` : event.id;
         await publish(subject, { ...event, id }, signal);
       }
@@ -126,7 +125,7 @@ export function createFollower(options: FollowerOptions): Follower {
     else published.set(subject, version);
   }
 
-  /** Where the object's events go; an object that belongs to no cluster is put aside. */
+  /** Dead-letters an object that belongs to no cluster. */
   async function subjectOf(object: KubeObject, signal: AbortSignal): Promise<string | undefined> {
     const place = placeOf(object, kind, context);
     if ('subject' in place) return place.subject;
@@ -165,19 +164,19 @@ export function createFollower(options: FollowerOptions): Follower {
           if (change.type === 'listing') last = await delivery.lastEvents(signal);
           else if (change.type === 'listed') {
             await onListed(change.items, last, signal);
-            // Each kind would hold the last event of all objects for as long as its watch stands.
+            // Frees the events, which each watch would otherwise retain.
             last = new Map();
           } else await onChange(change.type, change.object, signal);
         }
       } catch (error) {
-        // An interrupted delivery is made good by the next list.
+        // The next list repairs an interrupted delivery.
         if (!signal.aborted) throw error;
       }
     },
   };
 }
 
-/** What was told of the namespace, of which alone a list of it can say that something vanished. */
+/** A namespaced list proves deletions only in its own namespace. */
 function lastIn(
   last: ReadonlyMap<string, EventEnvelope>,
   namespace: string | undefined,

@@ -5,7 +5,7 @@ import type { Health } from '../../libs/service/health.ts';
 import { countDeadLetters, secondsSince } from '../../libs/service/metrics.ts';
 import { lastChangeOf } from './event.ts';
 
-/** The bus, with what the watcher asks of it counted and watched over. */
+/** Adds metrics and liveness tracking to the bus. */
 export function observedBus(bus: Bus, registry: Registry, health: Health): Bus {
   countDeadLetters(registry, bus.buriedCount);
   const published = new Counter({
@@ -25,7 +25,7 @@ export function observedBus(bus: Bus, registry: Registry, health: Health): Bus {
   };
 }
 
-/** What counts how late the events of changes are, each of which it is told when its event is stored. */
+/** Returns a function to call when a change's event is stored. */
 export function changeLag(registry: Registry): (kube: string, changed: KubeObject) => void {
   const lag = new Histogram({
     name: 'quorate_change_lag_seconds',

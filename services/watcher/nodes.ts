@@ -31,7 +31,7 @@ export async function followNodes(options: NodeFollowing): Promise<void> {
         await announce(changed, options);
         break;
       } catch (error) {
-        log.debug({ reason: messageOf(error) }, 'the change of a node is told later');
+        log.debug({ reason: messageOf(error) }, "cannot publish a node's change; retrying");
         await wait(1000, signal);
       }
     }
@@ -56,7 +56,7 @@ function outlineOf(node: KubeObject): KubeObject {
 
 const stateOf = ({ spec, status }: KubeObject): string => JSON.stringify([spec, status]);
 
-/** Also brings `known` up to date. Of a node that is seen for the first time, only trouble is news. */
+/** Also updates `known`. A newly seen node is reported only if it has a problem. */
 function changesIn(change: Change, known: Map<string, KubeObject>): NodeChange[] {
   if (change.type === 'listing') return [];
   const seen = change.type === 'listed' ? change.items : [change.object];
@@ -96,7 +96,7 @@ async function announce(
       return eventSubject({ kube: context.kube, engine, namespace, cluster, resource: 'nodes', object });
     });
     const event = eventOf(node, type, context, new Date());
-    // The bus keeps one event of an id.
+    // The bus deduplicates by ID.
     for (const subject of new Set(subjects))
       await delivery.publish(subject, { ...event, id: `${event.id}/${subject}` }, signal);
   }

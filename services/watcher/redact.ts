@@ -3,17 +3,14 @@ import { withCleanLastWords } from '../../libs/reconciler/quoted-secrets.ts';
 import { redact as redactSecrets } from '../../libs/reconciler/secrets.ts';
 import { isTooDeep } from '../../libs/reconciler/spec-limits.ts';
 
-/**
- * The object as it may leave Kubernetes: without its secrets and `managedFields`. One that is nested too deep to be
- * looked through is told by an outline.
- */
+/** Removes secrets and `managedFields`. An object that is nested too deeply is reduced to its outline. */
 export function redact(object: KubeObject, digestKey: string): KubeObject {
   if (isTooDeep(object)) return outlineOf(object);
   const { managedFields: _managedFields, ...metadata } = object.metadata;
   return redactSecrets(withCleanLastWords({ ...object, metadata }), digestKey);
 }
 
-/** What of an object tells which one it is and that it changed: an event that wakes a pass, where no more can be told. */
+/** Only the object's identity and version, which is enough to trigger a reconcile. */
 export function outlineOf({ apiVersion, kind, metadata }: KubeObject): KubeObject {
   const { name, namespace, uid, resourceVersion, generation, creationTimestamp, deletionTimestamp } =
     metadata;

@@ -31,27 +31,25 @@ export interface WatcherOptions {
   tracing: Tracing;
   log: Log;
   signal: AbortSignal;
-  /** As of `watchObjects`. */
+  /** See `watchObjects`. */
   silenceMs?: number;
   /** The longest time between two comparisons with the stream, in milliseconds. */
   compareMs?: number;
-  /** Told of each change that a watch told, when its event is stored; not of what a list showed to be missing. */
+  /** Called when a watched change is stored, but not for changes found by a list. */
   published?: (changed: KubeObject) => void;
-  /** Told of each resource of an engine as it is now, by the subject of its events; without one, that is gone. */
+  /** Called with each custom resource's current state, or without it after a deletion. */
   seen?: (subject: string, resource?: KubeObject) => void;
 }
 
 /**
- * To read the last event of every object takes a second where there are 10,000 clusters. So as long as the stream has not
- * lost a message that can be counted, only every so many comparisons are made: a server that lost its last messages in a
- * crash does not count them.
+ * A comparison takes a second at 10,000 clusters, so most are skipped while the stream reports no removals. Some still
+ * run, because messages lost in a server crash are not reported.
  */
 const mostSkipped = 9;
 
 /**
- * Publishes every change of the engines' custom resources and of what these own, until the signal is aborted.
- * Nothing is remembered between runs: each list is compared with the last event of every object, so what
- * changed or vanished unseen is published as well. Any number of watchers may run at once.
+ * Publishes every change of the custom resources and their objects until the signal is aborted. It is stateless: each
+ * list is compared with the stream, so missed changes are published too. Any number may run.
  */
 export async function runWatcher(options: WatcherOptions): Promise<void> {
   const { kube, bus, engines, digestKey, tracing, log, silenceMs, published, compareMs = 30_000 } = options;
@@ -117,7 +115,7 @@ export async function runWatcher(options: WatcherOptions): Promise<void> {
   }
 
   log.info({ kinds: kinds.map(({ type }) => type.plural), namespaces: kube.namespaces }, 'watching');
-  // One that fails ends them all; each has ended before the caller closes what they use.
+  // One failure stops all. All finish before the caller closes their resources.
   const running = [...followers.map(followForEver), compareForEver()];
   if (kinds.some(({ type }) => type.kind === resourceTypes.pod.kind))
     running.push(followNodes({ kube, context, delivery, log, outage: outageOfOne(), signal }));

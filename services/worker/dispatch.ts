@@ -7,15 +7,14 @@ import type { Log } from '../../libs/service/log.ts';
 import { type Tracing, traced } from '../../libs/service/tracing.ts';
 
 /**
- * Turns every event into a wake of its cluster's task. All workers share the events. An event is acknowledged
- * when the task is stored; while Redis is away events stay on the bus.
+ * Queues a task for every event. An event is acknowledged once its task is stored, so it stays on the bus while Redis
+ * is down.
  */
 export async function dispatch(options: {
   bus: Bus;
   tasks: Tasks;
   engines: Engine[];
   kube: string;
-  /** Told of each event whose task is stored. */
   stored: (event: EventEnvelope) => void;
   tracing: Tracing;
   log: Log;

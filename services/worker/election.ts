@@ -17,7 +17,7 @@ export interface Candidate {
   /** It takes only a Lease that has lapsed, and is asked to release it. */
   isStandby: boolean;
   durationMs: number;
-  /** Whether it has what it needs to work. If not, it neither takes nor renews the Lease. */
+  /** An unhealthy candidate neither acquires nor renews the Lease. */
   isFit(): Promise<boolean>;
   log: Log;
 }
@@ -25,7 +25,7 @@ export interface Candidate {
 export interface Term {
   /** Aborted when the Lease can no longer be trusted. */
   lock: Lock;
-  /** Somebody else had the Lease before, so this queue may have missed anything. */
+  /** Another holder had the Lease, so this queue may have missed events. */
   isNew: boolean;
   /** Aborted when the main pods ask for the Lease. */
   wanted: AbortSignal;
@@ -54,7 +54,7 @@ export async function campaign(candidate: Candidate, signal: AbortSignal): Promi
       problem = undefined;
     } catch (error) {
       if (isLostRace(error)) continue;
-      // While the API server is away the holder cannot renew, and is no worse than we are.
+      // The holder cannot renew during an API outage either, so restart the timer.
       seen = undefined;
       if (problem === undefined)
         log.warn({ reason: messageOf(error) }, 'the Lease cannot be read or written');
@@ -69,7 +69,7 @@ function isFree(
   hasLapsed: boolean,
   { holder, isStandby }: Candidate,
 ): boolean {
-  // The holder of a Lease that somebody deleted has yet to notice.
+  // The holder may not have noticed the deletion yet.
   if (!state) return hasLapsed;
   if (state.holder === holder) return true;
   // Until it was first held, a release without a Lease may still be running.

@@ -16,7 +16,7 @@ type Context = ServiceContext<z.infer<typeof workerSettings>>;
 /** Makes a service that stops writing when its term ends. Without a Lease there is no term. */
 export type ServiceInTerm = (term?: Term) => Service<typeof workerSettings>;
 
-/** Runs the service only while this process holds the release's Lease, anew for each term. */
+/** Runs the service while this process holds the Lease, and restarts it for each term. */
 export const whileLeased =
   (serviceIn: ServiceInTerm): Service<typeof workerSettings> =>
   async (context) => {
@@ -93,7 +93,7 @@ async function moveHistory(
   await move.forget();
 }
 
-/** A connection that stands tells nothing of a node that has lost power, so each time a new one is made. */
+/** Connects each time, because an open connection does not notice a node's power loss. */
 async function areListening(addresses: string[], timeoutMs: number): Promise<boolean> {
   const tries = addresses.map(async (address) => {
     const [host = '', port] = address.split(':');

@@ -5,21 +5,20 @@ import type { Tasks } from '../../libs/queue/tasks.ts';
 import type { Decision } from '../../libs/reconciler/decision.ts';
 import { countDeadLetters, countRedeliveries, secondsSince } from '../../libs/service/metrics.ts';
 
-/** What counts the things that happen in a worker for one kube. */
+/** A worker's metrics for one Kubernetes cluster. */
 export interface KubeMetrics {
-  /** The task that an event asks for is stored. */
+  /** An event's task was queued. */
   event(event: EventEnvelope): void;
-  /** A pass has ended, with this record. */
+  /** A reconcile has finished. */
   pass(decision: Decision): void;
-  /** A cluster of this engine was looked at in place of a pass. */
+  /** A health poll has finished. */
   look(engine: string, outcome: 'same' | 'changed'): void;
-  /** Counts the runs of this kube's tasks that were cut off, which `count` tells. */
+  /** Registers the count of aborted runs. */
   cutOff(count: () => number): void;
-  /** Nothing more will happen, and the queue is not asked any more. */
+  /** Stops collecting. */
   end(): void;
 }
 
-/** The metrics of events, of the queue that they fill, and of the passes that empty it. */
 export function workerMetrics(
   registry: Registry,
   bus: Pick<Bus, 'buriedCount' | 'redeliveredCount'>,
@@ -95,7 +94,7 @@ export function workerMetrics(
     await Promise.all(
       [...queues].map(([kube, tasks]) =>
         ask(kube, tasks).catch(() => {
-          // While Redis is away nobody knows, and no number says that better than an old one.
+          // While Redis is down, no value is better than a stale one.
         }),
       ),
     );
@@ -105,7 +104,7 @@ export function workerMetrics(
     queues.set(kube, tasks);
     return {
       event({ time, redeliveryof }) {
-        // One that a person has repeated is as old as it is.
+        // A manual redelivery keeps its original time.
         if (redeliveryof === undefined) lag.observe({ kube }, secondsSince(Date.parse(time)));
       },
       pass({ engine: { name: engine }, plan, error, durationMs, steps: done }) {

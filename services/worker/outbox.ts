@@ -6,25 +6,25 @@ import { backoffMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 import { createRecorder } from './recorder.ts';
 
-/** Decision records on their way to the bus, so that passes go on while NATS is away. */
+/** Buffers decision records, so that reconciles continue while NATS is down. */
 export interface Outbox {
   /**
-   * Sends the record, unless the last one says the same (`createRecorder`). Resolves to whether all that is known of the
-   * cluster was stored in time: a pass holds its cluster until then, so that records stand in the stream in the order of
-   * passes, whichever worker makes them. While NATS is away, or after the signal is aborted, a record is late, and the
-   * caller asks for another pass, which may say the same in time; when it is stored at last, its cluster gets one in any
-   * case, since a later record may stand before it.
+   * Sends the record, unless it repeats the last one (`createRecorder`). Resolves to whether it was stored in time. A
+   * reconcile holds its lock until then, so the stream is in reconcile order across workers.
+   *
+   * If the record is late, the caller requeues. Once it is stored, the cluster is reconciled again in any case, because
+   * the record may now follow a newer one.
    */
   send(key: ClusterKey, decision: Decision, signal: AbortSignal): Promise<boolean>;
-  /** Tries for two more seconds to send what is left. */
+  /** Flushes for at most two seconds. */
   close(): Promise<void>;
 }
 
-/** How long a pass waits for its record, in milliseconds: while it waits it does not act on what happens. */
+/** How long a reconcile waits for its record. It cannot react to changes meanwhile. */
 const inTimeMs = 5000;
-/** The most records kept while NATS is away; of more, the oldest are given up. */
+/** Beyond this, the oldest records are dropped. */
 const capacity = 1000;
-/** How many clusters' records are on their way at once: one after the other, a busy worker makes more than NATS takes. */
+/** Sequential publishing could not keep up with a busy worker. */
 const inFlight = 64;
 const retry = { baseMs: 100, capMs: 5000 };
 
@@ -35,8 +35,8 @@ interface Item {
 }
 
 /**
- * Sends the records of a cluster one after the other, so that they stay in order, and those of different clusters at
- * once. `wake` asks for a pass that is recorded.
+ * Records of one cluster are sent in order, and those of different clusters concurrently. `wake` triggers a recorded
+ * reconcile.
  */
 export function openOutbox(
   bus: Pick<Bus, 'publishDecision' | 'onRestored'>,
@@ -48,9 +48,9 @@ export function openOutbox(
   let givenUp = 0;
   /** What is being sent, by the cluster's key. */
   const sending = new Map<string, Promise<void>>();
-  /** The clusters of which a record came late, or not at all, since they were last woken for that. */
+  /** Clusters with a late or dropped record, which need another reconcile. */
   const late = new Set<string>();
-  /** Whether NATS did not take the record that it was asked for last. */
+  /** Whether the last publish failed. */
   let away = false;
   let soon: NodeJS.Immediate | undefined;
   const stop = new AbortController();
@@ -67,7 +67,7 @@ export function openOutbox(
         if (isError(error, 'BUS_TOO_LARGE') && !item.decision.cut) return deliver(cut(item, error));
         if (!isError(error, 'BUS_UNREACHABLE')) return refuse(item, error);
         away = true;
-        // No pass waits while NATS is away, nor those whose records are behind this one.
+        // No reconcile waits while NATS is down.
         for (const each of [item, ...waiting]) each.tell(false);
         await wait(backoffMs(attempt, retry), stop.signal);
       }
@@ -84,7 +84,7 @@ export function openOutbox(
     return { ...item, decision: { ...decision, spec: null, facts: null, cut: true } };
   }
 
-  /** No retry changes that, and no other pass would be recorded either. */
+  /** Not retryable, and another reconcile would fail the same way. */
   function refuse({ decision: { id, key }, tell }: Item, error: unknown): void {
     log.error({ decision: id, key, reason: messageOf(error) }, 'decision record refused');
     recorder.forget(key);
@@ -106,7 +106,7 @@ export function openOutbox(
       sending.set(key, sent);
     }
     if (waiting.length > 0) return;
-    if (givenUp > 0) log.warn({ records: givenUp }, 'decision records were given up while NATS was away');
+    if (givenUp > 0) log.warn({ records: givenUp }, 'decision records were dropped while NATS was down');
     givenUp = 0;
     for (const key of late) if (!sending.has(key)) void wakeLate(key);
   }
@@ -117,7 +117,7 @@ export function openOutbox(
       try {
         return await wake(key);
       } catch (error) {
-        log.debug({ key, reason: messageOf(error) }, 'a cluster whose record was late is not woken yet');
+        log.debug({ key, reason: messageOf(error) }, 'cannot yet requeue a cluster whose record was late');
         await wait(backoffMs(attempt, retry), stop.signal);
       }
     }
@@ -131,11 +131,11 @@ export function openOutbox(
       recorder.forget(given.decision.key);
       given.tell(false);
     }
-    // The records of one turn of the event loop leave in one write.
+    // Batches the records of one event loop tick.
     soon ??= setImmediate(sendMore);
   }
 
-  /** What a pass is told of its record, once. */
+  /** Resolves once, with whether the record was stored in time. */
   function telling(key: string, signal: AbortSignal) {
     const { promise: inTime, resolve } = Promise.withResolvers<boolean>();
     let told = false;

@@ -13,20 +13,17 @@ import type { Tracing } from '../../libs/service/tracing.ts';
 import type { Looks } from './look.ts';
 import { startPassSpan } from './spans.ts';
 
-/** How soon a pass follows one whose record was not stored in time, in milliseconds. */
+/** The requeue delay after a late record. */
 const unrecordedMs = 10_000;
 
-/**
- * Runs one pass per task, and hands on the decision record of each pass. A pass that ended
- * with an error fails the task: it backs off.
- */
+/** Runs one reconcile per task, and records it. An error fails the task, which then backs off. */
 export function reconcile(options: {
   kube: Kube;
   engines: Engine[];
-  /** Takes the record of every pass, and says whether it was stored in time, see `Outbox`. */
+  /** Resolves to whether the record was stored in time, see `Outbox`. */
   record: (key: ClusterKey, decision: Decision, signal: AbortSignal) => Promise<boolean>;
   worker: string;
-  /** Keys the tokens that stand for secrets in records. */
+  /** The key for the digests of secrets. */
   digestKey: string;
   tracing: Tracing;
   scope: Scope;
@@ -42,7 +39,7 @@ export function reconcile(options: {
       return {};
     }
     if (scope.namespaces?.includes(key.namespace) === false) {
-      log.debug({ key: task.key }, 'task dropped: its namespace is not looked after here');
+      log.debug({ key: task.key }, 'task dropped: its namespace is not managed here');
       return {};
     }
     const [parent, ...links] = task.wokenBy.flatMap(({ traceparent }) => traceparent ?? []).reverse();
@@ -68,19 +65,19 @@ export function reconcile(options: {
     const { plan, error } = decision;
     const fields = { key: task.key, decision: decision.id, traceId: decision.traceId };
     if (error) {
-      log.debug({ ...fields, ...error }, 'pass ended with an error');
+      log.debug({ ...fields, ...error }, 'reconcile failed');
       throw new QuorateError('PASS_FAILED', error.message, fields);
     }
-    log.debug({ ...fields, reason: plan?.reason, steps: decision.steps.length }, 'pass done');
+    log.debug({ ...fields, reason: plan?.reason, steps: decision.steps.length }, 'reconcile done');
     const ending = looks.after(engine, decision);
-    // Until a record is stored in time, there are passes, since only a record leads to a status.
+    // Keep reconciling until a record is stored in time, because the status depends on it.
     return isRecorded
       ? ending
       : { requeueAfterMs: Math.min(ending.requeueAfterMs ?? unrecordedMs, unrecordedMs) };
   };
 }
 
-/** Looks at a cluster between its passes. One that is not looked after here is left to its task, which is dropped. */
+/** The health poll. An unmanaged cluster falls through to its task, which is dropped. */
 export function lookAt({
   engines,
   scope,

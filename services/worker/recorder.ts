@@ -1,16 +1,13 @@
 import { createHash } from 'node:crypto';
 import { type Decision, failsLastingly, type StepRecord } from '../../libs/reconciler/decision.ts';
 
-/** A record at least this often, so that a history tells that a cluster at rest is looked after. */
+/** An idle cluster still gets a record this often, to show that it is managed. */
 const longestMs = 3_600_000;
 
-/**
- * Of so many clusters, those that had a pass last, the last record is remembered, in some 3 MB: a worker must not grow
- * with all the clusters that there ever were. The next pass of one that is forgotten is recorded.
- */
+/** The size of the LRU cache, about 3 MB. An evicted cluster's next reconcile is recorded. */
 const mostRemembered = 10_000;
 
-/** What a worker remembers of its last record about a cluster: a cache, and nothing is wrong when it is lost. */
+/** A cluster's last record from this worker. Losing it is harmless. */
 interface Last {
   timeMs: number;
   digest: string;
@@ -18,20 +15,19 @@ interface Last {
 }
 
 /**
- * Decides which passes are recorded: all but those that nothing had woken, that did nothing, and that found, decided and
- * failed at the very same as the last record of this worker about the cluster. What fails for hours would fill the stream,
- * and everybody's Events. Where another worker has recorded something else since, the status follows from that, and its
- * change wakes a pass, which is recorded.
+ * Skips the record of an untriggered reconcile that did nothing and repeats this worker's last one. A lasting failure
+ * would otherwise flood the stream and the Events. If another worker has recorded something else, the status change
+ * triggers a reconcile, which is recorded.
  */
 export interface Recorder {
-  /** The record with its number; `undefined` for a pass that is not recorded. */
+  /** The record with its sequence number, or `undefined` to skip it. */
   next(decision: Decision): Decision | undefined;
-  /** The next pass is recorded: of this cluster, or of all, whose last records may be lost. */
+  /** Forces the next record of this cluster, or of all. */
   forget(key?: string): void;
 }
 
 export function createRecorder(most = mostRemembered): Recorder {
-  /** The one that was touched longest ago comes first. */
+  /** Least recently used first. */
   const lasts = new Map<string, Last>();
   return {
     next(decision) {
@@ -55,13 +51,12 @@ export function createRecorder(most = mostRemembered): Recorder {
   };
 }
 
-/** Nobody waits to see it in a record. */
 const isQuiet = ({ wokenBy, steps, error }: Decision): boolean =>
   wokenBy.length === 0 && (steps.length === 0 || (error !== undefined && !steps.some(hasDone)));
 
 const hasDone = ({ outcome }: StepRecord): boolean => outcome === 'done';
 
-/** What was seen and decided, but for when and how fast. */
+/** Ignores times and durations. */
 function digestOf(decision: Decision): string {
   const { engine, resource, spec, facts, plan, approval, error, nothingNew } = decision;
   const failure = error && [error, failsLastingly(decision)];

@@ -11,26 +11,25 @@ import type { Engine } from '../../libs/reconciler/contract.ts';
 import { nextTickMs, wait } from '../../libs/service/backoff.ts';
 import type { Log } from '../../libs/service/log.ts';
 
-/** How often to ask whether Redis has lost what was due, in milliseconds. It costs two small requests to Redis. */
+/** How often to check whether Redis has lost its data. It costs two small requests. */
 const askEveryMs = 5000;
 
 /**
- * The net under events and tasks that were lost, from the Kubernetes API alone, in one list for all clusters. Of all
- * workers one does it each time. Every cluster is woken at once when Redis is new, has lost its data or was started
- * again. Otherwise, once a period, each cluster that has no task gets one; those that have one look after themselves.
+ * Recovers lost events and tasks from a Kubernetes list. One worker does it at a time. If Redis is new or has
+ * restarted, all clusters are triggered. Otherwise, once per period, each cluster without a task gets one.
  */
 export async function resync(options: {
   kube: Pick<Kube, 'list'> & Partial<Pick<WatchableKube, 'namespaces'>>;
   engines: Engine[];
   tasks: Tasks;
   periodMs: number;
-  /** Another queue has had the clusters meanwhile, so all are woken at the start. */
+  /** Triggers all clusters at the start, after another Lease holder has managed them. */
   wakesAll?: boolean;
   log: Log;
   signal: AbortSignal;
 }): Promise<void> {
   const { kube, engines, tasks, periodMs, log, signal } = options;
-  /** What is refused is left out, e.g. of a namespace that was deleted, or of a kind that is not installed: all others count. */
+  /** Skips a rejected list, e.g. of a deleted namespace or a missing CRD. */
   async function listIn(namespace: string | undefined, type: ResourceType, labels?: Labels) {
     const selector = { ...(namespace !== undefined && { namespace }), ...(labels && { labels }) };
     try {
@@ -56,7 +55,7 @@ export async function resync(options: {
       wakesAll = false;
       await tasks.takeTurn('resync', periodMs, wake);
     } catch (error) {
-      // What is down is logged by whoever found it down; the turn is due again the next time.
+      // The outage is logged elsewhere. The resync stays due.
       log.debug({ reason: messageOf(error) }, 'resync postponed');
     }
     await wait(nextTickMs(askEveryMs), signal);
@@ -76,7 +75,7 @@ async function clustersOf(
     }
   }
   const isOwned = engines.some(({ owned }) => owned.some(({ kind }) => kind === resourceTypes.claim.kind));
-  // Nobody but their passes ends what is kept of clusters that are deleted.
+  // Deleted clusters need reconciles too, to expire their retained PVCs.
   const kept = isOwned ? await listing(resourceTypes.claim, { [labels.keepUntil]: true }) : [];
   for (const { metadata } of kept) {
     const { namespace = '', labels: given = {}, uid, resourceVersion } = metadata;

@@ -23,15 +23,12 @@ import { resync } from './resync.ts';
 import type { workerSettings } from './settings.ts';
 import { sampleUsage, usageMetrics } from './usage.ts';
 
-/**
- * How long a pass may go on after the process was asked to stop. With what comes before and after it, the process
- * ends within the 30 s that Kubernetes gives a pod.
- */
+/** The grace period of a running reconcile. The whole shutdown fits in a pod's default 30 s. */
 const finishPassMs = 15_000;
 
 /**
- * The worker: turns events into tasks, and tasks into passes. Any number may run; none keeps anything that
- * another could miss. Each kube has its own queue, connections and places for passes.
+ * Turns events into tasks, and tasks into reconciles. Workers are stateless, so any number may run. Each Kubernetes
+ * cluster has its own queue, connections and concurrency limit.
  */
 export function workerService(engines: Engine[], term?: Term): Service<typeof workerSettings> {
   return async ({ config, log, signal, health, metrics, tracing }) => {
@@ -92,13 +89,14 @@ export function workerService(engines: Engine[], term?: Term): Service<typeof wo
             ...redis,
             outage: redisOutage,
             concurrency: config.QUORATE_CONCURRENCY,
-            look: (key, ...given) => health.work(`the look at ${kube.id}: ${key}`, () => look(key, ...given)),
+            look: (key, ...given) =>
+              health.work(`the health poll of ${kube.id}: ${key}`, () => look(key, ...given)),
             lockDurationMs: lockMs,
             stalledIntervalMs: Math.round(lockMs / 2),
             closeTimeoutMs: finishPassMs,
           },
           (task, lock) =>
-            health.work(`the pass of ${kube.id}: ${task.key}`, () =>
+            health.work(`the reconcile of ${kube.id}: ${task.key}`, () =>
               pass(task, term ? AbortSignal.any([lock, term.lock.signal]) : lock),
             ),
         ),

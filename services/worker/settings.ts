@@ -60,7 +60,7 @@ export const workerSettings = settings.extend({
     ),
   QUORATE_LEASE_NEEDS: z
     .string()
-    .regex(/^[^:,]+:\d+(,[^:,]+:\d+)*$/, 'use <host>:<port>, with commas between')
+    .regex(/^[^:,]+:\d+(,[^:,]+:\d+)*$/, 'use a comma-separated list of <host>:<port>')
     .optional()
     .transform((text) => text?.split(',') ?? [])
     .describe(

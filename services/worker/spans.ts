@@ -3,7 +3,7 @@ import type { Decision } from '../../libs/reconciler/decision.ts';
 import { formatTraceparent, type TraceContext } from '../../libs/service/traceparent.ts';
 import type { SpanAttributes, SpanOptions, Tracing } from '../../libs/service/tracing.ts';
 
-/** The spans of a pass, made from its record when it has ended: nothing in a pass knows of them. */
+/** Spans are derived from the finished record, so the reconciler knows nothing of tracing. */
 export interface PassSpan {
   name: string;
   startMs: number;
@@ -14,10 +14,7 @@ export interface PassSpan {
   parts: PassSpan[];
 }
 
-/**
- * The parts of a pass that ended at `endMs`: observe, plan and act, as far as it came, and the steps, which are the
- * last of what act did. Pure.
- */
+/** The observe, plan and act phases that ran, and the steps, which end with act. Pure. */
 export function passSpans(decision: Decision, endMs: number): PassSpan[] {
   const { time, facts, plan, durationMs, steps, error } = decision;
   const startMs = Date.parse(time);
@@ -30,7 +27,7 @@ export function passSpans(decision: Decision, endMs: number): PassSpan[] {
     parts: [],
     ...more,
   });
-  // Of the part in which it ended, the record has no duration.
+  // The record has no duration for the phase that failed.
   if (facts === null) return [part('observe', startMs, endMs, failed)];
   const observedMs = startMs + durationMs.observe;
   const observe = part('observe', startMs, observedMs);
@@ -51,7 +48,7 @@ export function passSpans(decision: Decision, endMs: number): PassSpan[] {
   ];
 }
 
-/** Opens the span of a pass that begins; `end` ends it, with its parts, by the record. */
+/** `end` adds the child spans from the record. */
 export function startPassSpan(
   tracing: Tracing,
   options: SpanOptions,

@@ -18,13 +18,10 @@ import {
   usageSample,
 } from '../../libs/usage/sample.ts';
 
-/** How often to ask at most whether a sample is due, in milliseconds. */
+/** How often to check whether a sample is due. */
 const askEveryMs = 30_000;
 
-/**
- * Once a period, one of all workers stores a sample of what the clusters of a kube hold. Each keeps the last one in `latest`, by kube,
- * until the signal is aborted.
- */
+/** One worker stores a usage sample per period. Every worker keeps the newest in `latest`. */
 export async function sampleUsage(options: {
   kube: Kube;
   engines: Engine[];
@@ -43,12 +40,12 @@ export async function sampleUsage(options: {
     } catch (error) {
       const { retryable, message } = describeError(error);
       if (retryable || signal.aborted) throw error;
-      // The turn is over all the same: to list everything again at once would cure nothing.
+      // Wait for the next period, because an immediate retry would fail too.
       log.warn({ reason: message }, 'no sample of usage was taken');
     }
   }
   for (;;) {
-    // Also at the start, when there is more urgent work, and the kinds may be yet to be installed.
+    // Also wait at startup, when reconciles are more urgent and CRDs may be missing.
     await wait(Math.min(everyMs, askEveryMs), signal);
     if (signal.aborted) break;
     if (!bus.connected()) continue;
@@ -57,7 +54,7 @@ export async function sampleUsage(options: {
       const sample = readAs(usageSample, (await bus.lastUsage(kube.id)) ?? '');
       if (sample) latest.set(kube.id, sample);
     } catch (error) {
-      // What is down is logged by whoever found it down; the turn is due again the next time.
+      // The outage is logged elsewhere. The sample stays due.
       const { retryable, message } = describeError(error);
       log[retryable || signal.aborted ? 'debug' : 'warn'](
         { reason: message },
@@ -74,7 +71,7 @@ function isMeasured({ lacks }: UsageSample, key: string, measure: Measure): bool
   return !lack || lack.keys?.includes(key) === false;
 }
 
-/** Metrics of the samples that are put into the map that this returns, by kube. One that is overdue tells nothing. */
+/** Exports the samples in the returned map, except overdue ones. */
 export function usageMetrics(registry: Registry): Map<string, UsageSample> {
   const latest = new Map<string, UsageSample>();
   const gauge = (name: string, what: string, shown: Measure[]) =>
