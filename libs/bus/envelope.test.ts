@@ -18,7 +18,7 @@ const event: EventEnvelope = {
   },
 };
 
-test('an event comes through unchanged, with attributes that we do not know', () => {
+test('an event is parsed unchanged, including unknown attributes', () => {
   const extended = {
     ...event,
     traceparent: '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01',
@@ -44,7 +44,7 @@ test('what is wrong with an event is named', () => {
   }
 });
 
-test('no bytes whatever make the parsers throw', () => {
+test('the parsers never throw, on any input', () => {
   fc.assert(
     fc.property(fc.oneof(fc.uint8Array(), fc.json()), (payload) => {
       assert.equal(parseEvent(payload).ok, false);

@@ -20,7 +20,7 @@ const name = fc.stringMatching(
 );
 const key = fc.record({ engine: name, namespace: name, name }, { noNullPrototype: true });
 
-test('an event subject has exactly eight parts and reads back as what it was made of', () => {
+test('an event subject has eight parts, and round-trips', () => {
   const parts = fc.record(
     { kube: name, engine: name, namespace: name, cluster: name, resource: name, object: name },
     { noNullPrototype: true },
@@ -38,7 +38,7 @@ test('an event subject has exactly eight parts and reads back as what it was mad
   );
 });
 
-test('a decision subject reads back as its kube and key, and is the filter for that cluster', () => {
+test('a decision subject round-trips, and is the filter for its cluster', () => {
   fc.assert(
     fc.property(name, key, (kube, value) => {
       const subject = decisionSubject(kube, value);
@@ -60,7 +60,7 @@ test('the filters name one cluster or a whole kube', () => {
   );
 });
 
-test('a name that NATS would read as something else is refused', () => {
+test('a name with characters that NATS reserves is rejected', () => {
   for (const bad of ['', 'a b', '*', '>', 'a_b', 'a\n']) {
     assert.throws(
       () => eventFilter('local', { engine: 'etcd', namespace: 'default', name: bad }),
@@ -69,7 +69,7 @@ test('a name that NATS would read as something else is refused', () => {
   }
 });
 
-test('what is no subject of ours reads as nothing', () => {
+test('a foreign subject is not parsed', () => {
   for (const subject of [
     '',
     'quorate.events',

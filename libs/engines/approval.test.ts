@@ -141,7 +141,7 @@ for (const [name, world] of Object.entries(worlds))
     });
   });
 
-test('an approval is void for another edit, and while a member is away', async () => {
+test('an approval is void for another edit, and while a member is down', async () => {
   const cluster = await guarded(worlds.etcd);
   cluster.scaleIn();
   const { hash = '' } = (await cluster.run(1)).approval ?? {};

@@ -6,7 +6,7 @@ import type { KubeObject } from '../kube/object.ts';
 import { engineOf, engines } from './index.ts';
 import { engineNames, exampleCluster } from './names.ts';
 
-test('every example is a resource of its engine, and what is suggested speaks of it', () => {
+test('every example is a valid resource, and its suggested commands refer to it', () => {
   for (const { name, resource, example } of engines) {
     if (!example) continue;
     const object = parse(readFileSync(`deploy/examples/${example.file}`, 'utf8')) as KubeObject;
@@ -23,7 +23,7 @@ test('every example is a resource of its engine, and what is suggested speaks of
   }
 });
 
-test('texts speak of the cluster that the first example brings up', () => {
+test("help texts refer to the first example's cluster", () => {
   const [first] = engineNames;
   const { name, key, edited } = exampleCluster;
   const file = readFileSync(`deploy/examples/${engineOf(first)?.example?.file}`, 'utf8');
@@ -32,7 +32,7 @@ test('texts speak of the cluster that the first example brings up', () => {
   assert.ok(edited.includes(` ${name} `));
 });
 
-test('the scripts that stand before the programs of a server can run', () => {
+test("the sandbox's wrapper scripts are executable", () => {
   for (const { example } of engines)
     for (const script of example?.servers.scripts ?? []) accessSync(script, constants.X_OK);
 });

@@ -39,7 +39,7 @@ for (const [size, stored] of [
   ['1024Gi', '1Ti'],
   ['1000G', '1T'],
 ])
-  test(`a PVC of ${size} that Kubernetes stores as ${stored} is made once, however slowly it binds`, async () => {
+  test(`a PVC of ${size} that Kubernetes stores as ${stored} is created once, however slowly it binds`, async () => {
     const cluster = simulated('postgres', { members: 1, storage: { size } });
     cluster.node.weather.unschedulableTicks = 20;
     const uids = new Set<string | undefined>();

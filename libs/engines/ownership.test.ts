@@ -37,7 +37,7 @@ async function blockedAfterAWhile({ engine, node }: SimulatedCluster): Promise<s
   return JSON.stringify(standing);
 }
 
-describe("somebody else's Secret", () => {
+describe('an unrelated Secret', () => {
   for (const name of ['redis', 'postgres', 'mongodb', 'cassandra', 'mysql', 'zookeeper'] as const)
     test(`${name}: one called <name>-password is not changed`, async () => {
       const cluster = simulated(name, name === 'redis' ? { password: { secret: 'mine' } } : {});

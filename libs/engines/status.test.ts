@@ -83,7 +83,7 @@ for (const name of allSimulated)
     });
   });
 
-test('a planned switchover of PostgreSQL is no loss of the primary', async () => {
+test('a planned PostgreSQL switchover is not reported as PrimaryLost', async () => {
   const cluster = simulated('postgres');
   await cluster.settle();
   cluster.edit({ pod: { labels: { team: 'shop' } } });

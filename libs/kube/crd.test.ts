@@ -92,7 +92,7 @@ describe('a structural schema from zod', () => {
     assert.equal(field(list)?.['x-kubernetes-list-type'], 'map');
   });
 
-  test('what a CustomResourceDefinition cannot say is an error that names the field', () => {
+  test('a schema that a CRD cannot express is an error that names the field', () => {
     const tuple = z.object({ list: z.array(z.object({ pair: z.tuple([z.string(), z.int()]) })) });
     assert.throws(() => structuralSchemaOf(tuple), /a tuple.*pair/);
     assert.throws(

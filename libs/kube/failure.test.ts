@@ -14,7 +14,7 @@ const answers = [
   ],
 ];
 
-test('what the API server refuses is told in its words, without the object that it quotes', () => {
+test("a rejection keeps the API server's message, without the quoted object", () => {
   for (const [words, object] of answers) {
     const body = { kind: 'Status', status: 'Failure', message: `${words}${object}`, reason: 'Invalid' };
     const failure = failureOf({ status: 422, body, request: 'PATCH /api/v1/namespaces/default/pods/good' });

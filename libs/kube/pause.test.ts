@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { isError } from '../errors/catalogue.ts';
 import { createPause, retryAfterSecondsOf } from './pause.ts';
 
-test('a pause lasts for the longest time that was asked for, and for a minute at most', async () => {
+test('the longest Retry-After applies, capped at a minute', async () => {
   let nowMs = 0;
   const pause = createPause(() => nowMs);
   /** How many seconds it lasts from now on, as it says to whoever cannot wait; 0 where it is over. */
@@ -28,7 +28,7 @@ test('a pause lasts for the longest time that was asked for, and for a minute at
   assert.equal(await leftSeconds(), 60);
 });
 
-test('a pause is asked for in seconds, by an API that is too busy or not ready', () => {
+test('Retry-After is read in seconds, from a busy or unready API server', () => {
   const asked = (status: number, said?: string) => retryAfterSecondsOf(status, { 'retry-after': said });
   assert.deepEqual([asked(429, '1'), asked(503, '30'), asked(429, '0')], [1, 30, 0]);
   const date = 'Fri, 31 Dec 2999 23:59:59 GMT';

@@ -14,7 +14,7 @@ async function isAtOnce(limit: ReturnType<typeof createRateLimit>): Promise<bool
   return first;
 }
 
-test('a burst goes at once, and what is more than that at the rate', async () => {
+test('a burst is sent at once, and the rest at the sustained rate', async () => {
   const limit = createRateLimit({ perSecond: 100, burst: 20 });
   const startedMs = performance.now();
   const turnsMs = await Promise.all(
@@ -44,7 +44,7 @@ test('the bucket fills again while it is quiet, and holds no more than the burst
   assert.deepEqual(turns, [true, true, true, true, true, true, false]);
 });
 
-test('a call that is given up while it waits leaves its token to the next', async () => {
+test('an aborted call returns its token', async () => {
   let nowMs = 0;
   const limit = createRateLimit({ perSecond: 10, burst: 1 }, () => nowMs);
   await limit();

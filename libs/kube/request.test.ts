@@ -75,7 +75,7 @@ test('a request that is aborted while it has no connection yet ends at once', as
   assert.equal(await until('it ends', outcome), 'the pass is over');
 });
 
-test('after a reply that says when to come back, nothing is sent before that', async (t) => {
+test('nothing is sent during a Retry-After', async (t) => {
   const { ask, servedCount } = await startApi(t, 60_000, [429, '1']);
   const startedMs = performance.now();
   assert.equal((await ask()).retryAfterSeconds, 1);
@@ -89,7 +89,7 @@ test('after a reply that says when to come back, nothing is sent before that', a
   assert.ok(tookMs >= 1000, `after ${tookMs} ms`);
 });
 
-test('who cannot wait so long is told at once, and whoever is stopped meanwhile waits no longer', async (t) => {
+test('a request with a shorter timeout fails at once, and an aborted one stops waiting', async (t) => {
   const { ask, stream, servedCount } = await startApi(t, 60_000, [503, '40']);
   assert.equal((await ask()).status, 503);
   for (const asking of [ask, stream]) {
@@ -109,7 +109,7 @@ test('who cannot wait so long is told at once, and whoever is stopped meanwhile 
   assert.equal(patient.servedCount(), 1);
 });
 
-test('a reply that names no such time is no reason to wait', async (t) => {
+test('a response without Retry-After causes no pause', async (t) => {
   const date = 'Fri, 31 Dec 2999 23:59:59 GMT';
   const { ask } = await startApi(t, 60_000, [429, date], [429, 'soon'], [500, '40']);
   const statuses: number[] = [];

@@ -19,7 +19,7 @@ const breaking = (afterMs: number) =>
     })(),
   );
 
-test('an API that goes just before a watch counts as settled is not said to be back', async () => {
+test('an API server that fails just before a watch settles is not logged as recovered', async () => {
   const log = createTestLog();
   const stop = new AbortController();
   let lists = 0;

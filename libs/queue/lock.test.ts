@@ -77,7 +77,7 @@ test('a lock that was taken long before its run begins is renewed at once', asyn
   time.restore();
 });
 
-test('a process that stood still knows it before its timer does', (t) => {
+test('a frozen process notices the expiry before its timer fires', (t) => {
   const time = atTime(t);
   const lock = holdLock(1000, time.startMs, unanswered);
   time.freeze(5000);

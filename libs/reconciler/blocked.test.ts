@@ -9,7 +9,7 @@ const parts = {
   action: 'bring it back',
 };
 
-test('one line says the four parts, and so do four', () => {
+test('the four parts are rendered on one line or on four', () => {
   assert.equal(
     blockedText(parts),
     'Rule: a member is only removed while the rest keeps quorum. Evidence: 2 of 3 voting members reach quorum; example-3: no answer (exit code 1. See its log.). Since: 2026-01-01T00:00:00Z. What you can do: bring it back.',
@@ -20,7 +20,7 @@ test('one line says the four parts, and so do four', () => {
   );
 });
 
-test('it fits into an event, because the evidence gives way', () => {
+test('the evidence is truncated to fit an Event', () => {
   const text = blockedText({ ...parts, evidence: 'x'.repeat(5000) });
   assert.equal(text.length, 1024);
   assert.match(text, /x…\. Since: .+ What you can do: bring it back\.$/);

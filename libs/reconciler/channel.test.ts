@@ -12,7 +12,7 @@ const happening = fc.oneof(
   fc.record({ passOf: fc.constantFrom(...releases) }),
 );
 
-test('whatever is labelled when, one release that is there holds a resource, and loses it only in a pass of its own', () => {
+test('one running release always manages a resource, and gives it up only in its own reconcile', () => {
   fc.assert(
     fc.property(fc.array(happening, { maxLength: 30 }), fc.constantFrom(...releases), (history, last) => {
       let metadata: ObjectMeta = { name: 'a' };
@@ -37,7 +37,7 @@ test('whatever is labelled when, one release that is there holds a resource, and
   );
 });
 
-test('a release that has asked once, and is gone, gets nothing when it is chosen again', () => {
+test('a stale request of an uninstalled release is not granted', () => {
   let metadata: ObjectMeta = { name: 'a' };
   const choose = (label: string | null, passOf: string) => {
     metadata = mergePatch(metadata, { labels: { [channelLabel]: label } }) as ObjectMeta;

@@ -20,11 +20,11 @@ const record = {
   durationMs: { observe: 0, plan: 0, act: 0 },
 };
 
-test('a record is read with all that it says', () => {
+test('a record is read with all its fields', () => {
   assert.deepEqual(readDecision(record), record);
 });
 
-test('what is no record, or of a format to come, is refused by the name of what is wrong', () => {
+test('a malformed or newer record is rejected with the reason', () => {
   const wrong: [unknown, RegExp][] = [
     [null, /expected object/],
     [[], /format/],

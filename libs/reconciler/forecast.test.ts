@@ -46,7 +46,7 @@ const foreseen = (plan: (facts: Facts) => Partial<Plan>) =>
     facts: { serving: 3, at: 0 },
   });
 
-test('steps that are done are told with their subject and the narrowest margin until the next one', async () => {
+test('each step has its subject and the lowest fault tolerance until the next', async () => {
   const found = await foreseen(({ at }) => ({ steps: at < 2 ? [step('restart')] : [] }));
   assert.deepEqual(
     found?.steps.map(({ step: name, subject, margin }) => [name, subject, margin?.serving]),
@@ -58,20 +58,20 @@ test('steps that are done are told with their subject and the narrowest margin u
   assert.deepEqual([found?.end, found?.margin?.serving, found?.marginAtEnd?.serving], ['rests', 3, 3]);
 });
 
-test('what finds nothing to do is no step, and what finds the world moved ends its pass', async () => {
+test('a no-op step is omitted, and a failed precondition ends its reconcile', async () => {
   const steps = [step('wait'), step('refuse'), step('restart')];
   const found = await foreseen(() => ({ steps }));
   assert.deepEqual([found?.steps, found?.end], [[], 'rests']);
 });
 
-test('a plan that is blocked at the end says so, and one that never rests is left unfinished', async () => {
+test('a forecast ends as blocked, or as unfinished if it never settles', async () => {
   const blocked = { rule: 'r', evidence: 'e', action: 'a' };
   const found = await foreseen(() => ({ blocked }));
   assert.deepEqual([found?.end, found?.blocked], ['blocked', blocked]);
   assert.equal((await foreseen(() => ({ steps: [step('restart')] })))?.end, 'unfinished');
 });
 
-test('an engine that cannot simulate foresees nothing', async () => {
+test('an engine without a simulator has no forecast', async () => {
   const { plan } = engine(() => ({}));
   const observed = { spec: null, resource: undefined, objects: [], nowMs: 7, facts: { serving: 3, at: 0 } };
   assert.equal(await forecast({ plan }, observed), undefined);

@@ -48,7 +48,7 @@ const statusAfter = (current: WrittenStatus, decision: Decision, nowIso: string)
 
 const running = decided({ status: { phase: 'Running', conditions: [available('True')] } });
 
-test('an error that passes by itself is told once it has lasted', () => {
+test('a transient error is reported once it persists', () => {
   const error = { code: 'KAFKA_REFUSED', message: 'the vote was refused', retryable: true };
   const failed = { plan: running.plan, error } as Partial<Decision>;
   assert.equal(conditionOf(statusAfter({}, decided(undefined, failed), early), 'Blocked'), undefined);
@@ -93,7 +93,7 @@ test('a new message is an update, but no transition', () => {
   assert.equal(conditionOf(next, 'Blocked')?.lastUpdateTime, early);
 });
 
-test('a turned status is a transition', () => {
+test('a changed status is a transition', () => {
   const before = written(statusAfter({}, running, early));
   const next = statusAfter(before, decided({ status: { conditions: [available('False')] } }), late);
   assert.equal(conditionOf(next, 'Available')?.lastTransitionTime, late);
@@ -145,7 +145,7 @@ test('a plan that is not blocked any more turns the condition back', () => {
   assert.equal('blocked' in written(after), false);
 });
 
-test('an answer that no retry changes blocks, one that may pass says nothing about it', () => {
+test('a permanent error blocks, and a transient one does not', () => {
   const refused = { code: 'KUBE_REFUSED', message: 'no such field', retryable: false };
   const condition = conditionOf(
     statusAfter({}, decided({ status: { conditions: [] } }, { error: refused }), early),
@@ -162,7 +162,7 @@ test('an answer that no retry changes blocks, one that may pass says nothing abo
   assert.equal(conditionOf(during, 'Blocked'), undefined);
 });
 
-test('who refused a write is named: a quota, a rule of the cluster, or a webhook, also one that only cannot be asked', () => {
+test('a rejected write names the quota, policy or webhook, also an unreachable one', () => {
   const refusals = [
     ['KUBE_QUOTA_EXCEEDED', false, 'QuotaExceeded', /raise the named ResourceQuota/],
     ['KUBE_ADMISSION_REFUSED', false, 'AdmissionRefused', /named webhook, LimitRange or security policy/],
@@ -184,7 +184,7 @@ test('a decision about no resource, or one that could not read the world, writes
   assert.equal(statusAfter({}, decided({ reason: 'Unreadable', status: undefined }), early), undefined);
 });
 
-test('a new generation is noted even if nothing else changed', () => {
+test('a new generation is written even if nothing else changed', () => {
   const before = written(statusAfter({}, running, early));
   const next = statusAfter(
     before,
@@ -214,7 +214,7 @@ const lost = decided(
   { error: { code: 'TASK_LOST', message: '', retryable: true } },
 );
 
-test('a decision says everything of a status, a part, or nothing', () => {
+test('a decision determines all, part or none of the status', () => {
   assert.equal(shareOf(running), 'everything');
   assert.equal(shareOf(refused), 'a part');
   assert.equal(shareOf(interrupted), 'a part');
@@ -224,7 +224,7 @@ test('a decision says everything of a status, a part, or nothing', () => {
   }
 });
 
-test('of decisions in their order, the status has what each part was last said to be, as if each had been written', () => {
+test('combining decisions gives the same status as writing each in order', () => {
   const kinds = [running, refused, interrupted, lost];
   const start = written(statusAfter({}, decided({ status: { phase: 'New', conditions: [] } }), early));
   for (const one of kinds) {

@@ -4,8 +4,8 @@ import type { Decision } from './decision.ts';
 import { changedSince, sightOf } from './poll.ts';
 import { calm, engine, pass, says } from './testing/polled.ts';
 
-describe('what a pass leaves for a look', () => {
-  test('at rest: where each member is, and a digest of what it said', () => {
+describe('the baseline for health polls', () => {
+  test("in steady state: each member's address, and a digest of its status", () => {
     const sight = sightOf(engine, pass({ members: calm }));
     assert.deepEqual(Object.keys(sight?.members ?? {}), ['a', 'b']);
     assert.equal(sight?.members['a']?.address, 'at a');
@@ -26,16 +26,16 @@ describe('what a pass leaves for a look', () => {
     'the engine sees what no event and no member tells': pass({ members: calm, hidden: true }),
   };
   for (const [why, decision] of Object.entries(restless)) {
-    test(`nothing where ${why}`, () => assert.equal(sightOf(engine, decision), undefined));
+    test(`none if ${why}`, () => assert.equal(sightOf(engine, decision), undefined));
   }
 
-  test('nothing where the engine cannot look', () => {
+  test('none if the engine has no health poll', () => {
     const { look: _look, ...blind } = engine;
     assert.equal(sightOf(blind, pass({ members: calm })), undefined);
   });
 });
 
-test('a look names the members that say something else, or nothing', async () => {
+test('a poll names the members whose status changed, or that do not respond', async () => {
   const sight = sightOf(engine, pass({ members: { ...calm, c: 'follows' } }));
   assert.ok(sight);
   const { signal } = new AbortController();

@@ -22,7 +22,7 @@ test('a secret is found in a text however it is written there', () => {
   assert.equal(quoted('it has (a.b*c)$& in it', '(a.b*c)$&'), 'it has (secret) in it');
 });
 
-test('what is another word, or public, is left as it is', () => {
+test('other words and public values are not redacted', () => {
   const names = 'pod production-db-1 of my.production.svc, quota: a-production';
   assert.equal(quoted(names, 'production'), names);
   assert.equal(quoted('namespace database', 'database'), 'namespace database');
@@ -53,13 +53,13 @@ function lastWords(message: string): string | undefined {
   return status.containerStatuses[0]?.lastState.terminated.message;
 }
 
-test('the last words of a container tell no value of its variables, known here or not', () => {
+test("a termination message leaks no variable's value, known or not", () => {
   assert.equal(lastWords(`wrong: ${canary}\nPOD_IP is 10.0.0.1`), 'wrong: (secret)\nPOD_IP is 10.0.0.1');
   const refused = 'started\ninvalid value "hunter2" for ETCD_TOKEN: invalid syntax';
   assert.equal(lastWords(refused), 'started\n(a line about ETCD_TOKEN, which is secret)');
 });
 
-test('of a log that was cut, the first line may begin within a secret and goes', () => {
+test('the first line of a truncated log is dropped, because it may start inside a secret', () => {
   const words = `${canary.slice(3)} is wrong\nthe end`;
   assert.equal(lastWords(words), words);
   assert.equal(lastWords(words.padEnd(2048))?.trimEnd(), 'the end');

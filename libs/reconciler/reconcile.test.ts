@@ -89,7 +89,7 @@ function pass(
   return runPass({ engine, kube, key, scope, now, signal, ...names });
 }
 
-test('a pass observes, plans and acts, and its record tells all of it in the published format', async () => {
+test('a reconcile observes, plans and acts, and records that in the published format', async () => {
   const kube = kubeWith({ count: 2 });
   const decision = await pass(kube);
   assert.deepEqual(kube.writes, ['create Pod p1', 'create Pod p2']);
@@ -155,7 +155,7 @@ test('the recorded facts are the very ones that were planned with, so the record
   assert.deepEqual(planned, decision.facts);
 });
 
-test('a spec that the schema refuses is answered on the resource, field by field, and nothing is done', async () => {
+test('an invalid spec is reported field by field, and nothing is done', async () => {
   const kube = kubeWith({ count: 'three' });
   const decision = await pass(kube);
   assert.deepEqual(kube.writes, []);
@@ -175,7 +175,7 @@ test('a resource that is gone is planned for without a spec, and its record name
   assert.equal(decision.resource, undefined);
 });
 
-test('a step that finds the world moved stops the rest, which is no error', async () => {
+test('a failed precondition skips the remaining steps, without an error', async () => {
   const engine = counterEngine({
     steps: { make: async () => ({ outcome: 'moved', detail: 'another came' }) },
   });
@@ -202,7 +202,7 @@ test('a step that fails is recorded with its reason, and the rest is skipped', a
   assert.equal(decision.error?.retryable, false);
 });
 
-test('what comes after an independent step is done also where that fails', async () => {
+test('later steps run even if an independent step fails', async () => {
   const make = async ({ name }: { name: string }) => {
     if (name === 'p1') throw new QuorateError('KUBE_REFUSED', 'no quota left');
     return { outcome: 'done' as const };
@@ -225,7 +225,7 @@ test('a step that no engine knows is an error of the record, not a crash', async
   assert.match(decision.error?.message ?? '', /no step make/);
 });
 
-test('what cannot be observed or planned ends in the record, with nothing done', async () => {
+test('an error in observing or planning is recorded, and nothing is done', async () => {
   const kube = kubeWith({ count: 1 });
   const observe = () => Promise.reject(new QuorateError('KUBE_UNREACHABLE', 'timed out'));
   const blind = await pass(kube, counterEngine({ observe }));
@@ -242,7 +242,7 @@ test('what cannot be observed or planned ends in the record, with nothing done',
   assert.deepEqual(kube.writes, []);
 });
 
-test('an aborted pass writes nothing, because another worker has the task by now, and says so in its record', async () => {
+test('an aborted reconcile writes nothing, and records that', async () => {
   const kube = kubeWith({ count: 2 });
   const controller = new AbortController();
   const lost = new Error('the lock is lost');
@@ -259,7 +259,7 @@ test('an aborted pass writes nothing, because another worker has the task by now
   assert.deepEqual(kube.writes, []);
 });
 
-test('a pass that is aborted between two steps does not begin the second', async () => {
+test('a reconcile that is aborted between two steps does not start the second', async () => {
   const kube = kubeWith({ count: 2 });
   const controller = new AbortController();
   const begun: string[] = [];
@@ -277,7 +277,7 @@ test('a pass that is aborted between two steps does not begin the second', async
   assert.equal(decision.error?.code, 'TASK_LOST');
 });
 
-test('a secret reaches the plan, the steps and Kubernetes, and nothing of the record, whoever quotes it', async () => {
+test('a secret reaches the plan, the steps and Kubernetes, but never the record', async () => {
   const canary = 'canary-7c1f90';
   const spec = { count: 1, someEnv: [{ name: 'PASSWORD', value: canary }] };
   const made: unknown[] = [];

@@ -61,7 +61,7 @@ test('a recording reads back as it was written', async () => {
   assert.deepEqual(rest, { decisions: [decision], events: [event] });
 });
 
-test('a file that was cut is refused, wherever it was cut', async () => {
+test('a truncated file is rejected, at any length', async () => {
   const text = await textOf();
   const file = gzipSync(text);
   for (let length = 0; length < file.length; length += 7) {
@@ -78,7 +78,7 @@ test('a file that was cut is refused, wherever it was cut', async () => {
   assert.match(refusal(gzipSync(text.slice(0, -20))), /is no JSON/);
 });
 
-test('a file that was changed, or is none of ours, is refused with the reason', async () => {
+test('a corrupt or foreign file is rejected with the reason', async () => {
   const text = await textOf();
   const lines = text.split('\n');
   const refused: [Uint8Array, RegExp][] = [

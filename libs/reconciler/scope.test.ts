@@ -33,14 +33,14 @@ function ours(scope: string | undefined, resource = { ...definition, clusterWide
   );
 }
 
-test('the annotation sends a resource from operators of namespaces to those of all, as it always has', () => {
+test('the annotation moves a resource from namespaced operators to a cluster-wide one', () => {
   assert.deepEqual(ours(undefined), ['given namespaces', 'every namespace']);
   assert.deepEqual(ours('clusterwide'), ['every namespace', 'annotated ones']);
   // The original operator takes no notice of any other value, in whatever way it runs.
   assert.deepEqual(ours('namespace'), ['every namespace']);
 });
 
-test('an engine without such an annotation leaves nothing to anybody', () => {
+test('an engine without such an annotation manages all its resources', () => {
   const object = { apiVersion: 'v1', kind: 'Example', metadata: { name: 'a' } };
   for (const scope of Object.values(scopes)) assert.equal(leftAlone(scope, definition, object), undefined);
 });

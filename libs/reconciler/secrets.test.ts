@@ -7,7 +7,7 @@ const canary = 'canary-5f2d8c';
 const key = 'a key of the digests';
 const token = /^\(secret [0-9a-f]{4}-[0-9a-f]{16}\)$/;
 
-test('what a variable has is hidden wherever a list of them stands, and nothing else is touched', () => {
+test('variable values are redacted in every list of variables, and nothing else is', () => {
   const valueFrom = { secretKeyRef: { name: 'login', key: 'password' } };
   const given = {
     metadata: {
@@ -59,11 +59,11 @@ test("a Secret's data is hidden key by key, and the copy that kubectl keeps of a
   assert.deepEqual(redact({ kind: 'ConfigMap', data: { a: 'x' } }, key).data, { a: 'x' });
 });
 
-test('of any JSON without a place for secrets, the copy is the same', () => {
+test('JSON without secret fields is unchanged', () => {
   fc.assert(fc.property(fc.jsonValue(), (json) => assert.deepEqual(redact(json, key), json)));
 });
 
-test('tokens of different keys are no difference, those of one key are', () => {
+test('digests are compared only if they have the same key', () => {
   const tokenOf = (value: string, digestKey: string) => redact({ env: [value] }, digestKey).env[0] ?? '';
   const other = 'another key of digests';
   assert.notEqual(tokenOf(canary, key), tokenOf(canary, other));

@@ -4,7 +4,7 @@ import { isTooDeep, whyUnfit } from './spec-limits.ts';
 
 const nested = (levels: number): unknown => JSON.parse(`${'{"a":'.repeat(levels)}1${'}'.repeat(levels)}`);
 
-test('what an honest spec has is fit', () => {
+test('an ordinary spec is within the limits', () => {
   assert.equal(
     whyUnfit({ size: 3, pod: { affinity: nested(50), labels: { a: 'b'.repeat(20_000) } } }),
     undefined,
@@ -12,7 +12,7 @@ test('what an honest spec has is fit', () => {
   assert.equal(whyUnfit(undefined), undefined);
 });
 
-test('a spec that is too deep or too long is told by the field', () => {
+test('a spec that is too deep or too long is reported by field', () => {
   for (const levels of [101, 9000, 100_000])
     assert.match(
       whyUnfit({ size: 3, pod: { affinity: nested(levels) } }) ?? '',
@@ -22,7 +22,7 @@ test('a spec that is too deep or too long is told by the field', () => {
   assert.match(whyUnfit(long) ?? '', /^spec\.pod\.labels makes the spec 700\d\d bytes long/);
 });
 
-test('a field whose name is too long is told by the beginning of it', () => {
+test('a long field name is truncated in the error', () => {
   for (const value of ['x', nested(101)]) {
     const why = whyUnfit({ config: { ['x'.repeat(1_200_000)]: value } }) ?? '';
     assert.match(why.slice(0, 200), /^spec\.config\.x{100}… (makes the spec|is nested)/);

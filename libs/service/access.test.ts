@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { shownUrl } from './access.ts';
 import { natsSettings, readConfig, redisSettings, settings } from './config.ts';
 
-test('a URL is shown without what lets one in', () => {
+test('a URL is shown without credentials', () => {
   assert.equal(shownUrl('nats://one:4222'), 'nats://one:4222');
   assert.equal(shownUrl('redis://:secret@one:6379/2'), 'redis://one:6379/2');
   assert.equal(shownUrl('tls://user:se/cr@et@one'), 'tls://one');

@@ -23,7 +23,7 @@ test('the delay doubles up to the cap, less at most a random half', () => {
   );
 });
 
-test('chores meet at the same tick whenever they begin to wait, and none has a tick twice', () => {
+test('timers align on the same tick, and never repeat one', () => {
   const wokenMs = (periodMs: number, nowMs: number) => nowMs + nextTickMs(periodMs, nowMs);
   assert.equal(wokenMs(5000, 26_300), wokenMs(30_000, 1700));
   assert.equal(wokenMs(5000, wokenMs(5000, 0) - 1), wokenMs(10_000, 0));

@@ -24,7 +24,7 @@ test('a service is ready from its first checks on, while all of them hold, until
   assert.deepEqual(await health.unready(), ['stopping'], 'whoever stops does not get ready again');
 });
 
-test('work is stuck only when it lasts longer than anything can, and no longer when it has ended', async () => {
+test('work counts as stuck only past the limit, and until it ends', async () => {
   let nowMs = 0;
   const health = createHealth(() => nowMs);
   const { promise, resolve, reject } = Promise.withResolvers<string>();

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { createTestLog } from '../../test/support/log.ts';
 import { tellFirst } from './log.ts';
 
-test('of what happens to many at once, the first in a while is told', () => {
+test('a repeated message is logged once per window', () => {
   const log = createTestLog();
   let nowMs = 0;
   const sparing = tellFirst(log, () => nowMs);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { createTestLog } from '../../test/support/log.ts';
 import { createOutage, shareOutage } from './outage.ts';
 
-test('what several notice is one outage, from the first to begin until the last to end', () => {
+test('a shared outage lasts from the first failure to the last recovery', () => {
   const log = createTestLog();
   const share = shareOutage(createOutage(log, 'The server', 'here'));
   const [one, other, healthy] = [share(), share(), share()];

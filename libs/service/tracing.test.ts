@@ -8,7 +8,7 @@ import { noTracing, type Tracing, traced } from './tracing.ts';
 const traceId = '0af7651916cd43dd8448eb211c80319c';
 const spanId = 'b7ad6b7169203331';
 
-test('a traceparent is read as the specification has it, and what is none is as good as nothing', () => {
+test('a traceparent is parsed by the specification, and a malformed one is ignored', () => {
   for (const sampled of [true, false]) {
     const context = { traceId, spanId, sampled };
     assert.deepEqual(readTraceparent(formatTraceparent(context)), context);
@@ -21,7 +21,7 @@ test('a traceparent is read as the specification has it, and what is none is as 
   for (const text of [undefined, ...wrong]) assert.equal(readTraceparent(text), undefined, text);
 });
 
-test('without tracing, what belongs together has one trace id that nobody keeps', () => {
+test('without tracing, related work still shares an unsampled trace ID', () => {
   const parent = formatTraceparent({ traceId, spanId, sampled: true });
   const { context } = noTracing.start('a', { parent });
   assert.deepEqual([context.traceId, context.sampled], [traceId, false]);
@@ -30,7 +30,7 @@ test('without tracing, what belongs together has one trace id that nobody keeps'
   assert.notEqual(readTraceparent(formatTraceparent(noTracing.start('a').context)), undefined);
 });
 
-test('what work throws ends its span with the code alone', async () => {
+test('an error ends its span with only its code', async () => {
   const ends: unknown[] = [];
   const tracing: Tracing = {
     ...noTracing,
@@ -45,7 +45,7 @@ test('what work throws ends its span with the code alone', async () => {
   assert.deepEqual(ends, [undefined, { error: 'BUS_UNREACHABLE' }]);
 });
 
-test('traces are sent only where somebody asked for them', () => {
+test('traces are exported only if enabled', () => {
   const endpoint = (given: Partial<TraceSettings>) => traceEndpoint(traceSettings.parse(given));
   const shared = { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://all:4318' };
   const own = { OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: 'http://traces/v1/traces' };

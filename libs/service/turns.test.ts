@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createTurns } from './turns.ts';
 
-test('work waits for its turn, is skipped where it was aborted meanwhile, and goes on after a failure', async () => {
+test('work waits for a slot, is skipped if aborted, and continues after a failure', async () => {
   const inTurn = createTurns(1);
   const [first, stop] = [Promise.withResolvers<void>(), new AbortController()];
   const begun: string[] = [];

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { chunksOf } from './chunks.ts';
 
-test('pieces have the size of their number, and nothing is lost between them', async () => {
+test('chunks have the requested sizes, and lose no bytes', async () => {
   const text = 'abcdefghijklmnopqrstuvwxyz';
   const blocks = [text.slice(0, 5), text.slice(5, 6), text.slice(6)].map((each) => Buffer.from(each));
   const source = Readable.from(blocks, { objectMode: false });

@@ -36,7 +36,7 @@ test('age reads what is encrypted here, and the other way round', async () => {
   }
 });
 
-test('a key may have the comments of age-keygen, and a mistyped one is told', () => {
+test('a key may have the comments of age-keygen, and a mistyped one is rejected', () => {
   encrypting(`# created: 2026-12-17T03:00:00Z\n${key}\n`).destroy();
   const mistyped = key.replace(/.$/, (last) => (last === 'Q' ? 'P' : 'Q'));
   for (const wrong of ['', 'secret', mistyped])

@@ -12,7 +12,7 @@ after(() => rm(folder, { recursive: true, force: true }));
 
 const { signal } = new AbortController();
 
-test('a copy that hangs is given up', async (t) => {
+test('a stalled transfer times out', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const store = await openStore({ claim: { name: 'backups' } }, {}, folder);
   const hanging = new Readable({ read: () => undefined });
@@ -24,7 +24,7 @@ test('a copy that hangs is given up', async (t) => {
   assert.deepEqual(await store.list('', signal), []);
 });
 
-test('what lets us into the store is not quoted where it is wrong', async () => {
+test('an error never quotes the storage credentials', async () => {
   for (const [entry, wrong] of [
     ['access-token', 'ya29.one\nya29.two'],
     ['credentials.json', 'ya29'],

@@ -124,7 +124,7 @@ test('a download fails where the store would send the beginning again', async (t
   await assert.rejects(buffer(await store.read('object', signal)), /cannot resume/);
 });
 
-test('a list or a deletion that is never answered is given up', async (t) => {
+test('a list or deletion without a response times out', async (t) => {
   const store = await storeThat(t, 'gcs', () => undefined);
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const calls = [store.list('', signal), store.delete('object', signal)];

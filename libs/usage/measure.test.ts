@@ -57,7 +57,7 @@ function kubeOf(printed: Record<string, string> = {}) {
   };
 }
 
-test('a sample adds up the pods that run, the claims, what is used of both, and the complete backups of each cluster', async () => {
+test("a sample sums each cluster's running pods, PVCs, their usage and complete backups", async () => {
   const { put, pod, metrics, claim, sample, asked } = kubeOf({
     'a-Running': "du: cannot read directory '/data/lost+found': Permission denied\n300\t/data\n",
   });
@@ -75,7 +75,7 @@ test('a sample adds up the pods that run, the claims, what is used of both, and 
   assert.deepEqual(asked, ['a-Running toy: du -skx /data']);
 });
 
-test('it names the clusters of which a pod or a claim was not measured', async () => {
+test('it names the clusters with an unmeasured pod or PVC', async () => {
   const { pod, metrics, claim, sample } = kubeOf({ 'a-0': '1\t/data', 'b-0': '1\t/data' });
   for (const name of ['a-0', 'a-1', 'b-0', 'c-0']) pod(name);
   for (const name of ['a-0', 'b-0', 'c-0']) metrics(name);
@@ -86,7 +86,7 @@ test('it names the clusters of which a pod or a claim was not measured', async (
   });
 });
 
-test('without leave it runs nothing in pods, and says so', async () => {
+test('without the exec permission it runs nothing in pods, and says so', async () => {
   const { pod, claim, sample, asked } = kubeOf();
   pod('a-0');
   claim('a-0');

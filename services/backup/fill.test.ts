@@ -42,7 +42,7 @@ async function backUp(t: TestContext, use: (parts: KeptPart[]) => Promise<void>)
 
 const read = (part: KeptPart | undefined) => part?.read(async (content) => void (await text(content)));
 
-test('it tells how far it is, and a file that is sent again counts once', async (t) => {
+test('it reports progress, and counts a resent file once', async (t) => {
   const { told, fill } = await backUp(t, async ([first, second]) => {
     for (const part of [first, first, second]) await read(part);
   });

@@ -86,7 +86,7 @@ async function fetched(store: Store, seconds: number, ...files: string[]): Promi
   return files.map((file) => readFileSync(join(dataFolder, 'backup/log', file), 'utf8'));
 }
 
-test('what was written is there until the moment, also where servers and pods are lost in between', async () => {
+test('the archive is complete up to the target time, despite lost servers and pods', async () => {
   const store = folderStore(join(folder, 'whole'));
   const asked = await keep(store, 'first', 'a 0 one!', 'a 4 two', 'lost', 'a 4 two', 'b 0 three!');
   assert.deepEqual(asked, [undefined, { file: 'a', offset: 4 }]);
@@ -98,7 +98,7 @@ test('what was written is there until the moment, also where servers and pods ar
   await assert.rejects(tooLate, (error) => isError(error, 'LOG_MISSING'));
 });
 
-test('what no member has room for is not begun with', async () => {
+test('a restore that does not fit the volume is refused', async () => {
   const store = folderStore(join(folder, 'large'));
   await keep(store, 'first', 'a 0 one!');
   await backUp(store, 'a', 100);
@@ -111,7 +111,7 @@ test('what no member has room for is not begun with', async () => {
   await assert.rejects(within(203), /203 bytes are less than twice 100 bytes of the backup, and 4 bytes/);
 });
 
-test('what was written before a gap, or in another life, is not gone on with', async () => {
+test('archiving does not resume across a gap or another incarnation', async () => {
   const store = folderStore(join(folder, 'gap'));
   const earlier = `${home}/log/20200101T000000-first/000000001_20200101T000010_a_0_4_${'0'.repeat(64)}`;
   await store.write(earlier, Readable.from(['one!'], { objectMode: false }), signal);

@@ -58,7 +58,7 @@ async function leftIn(home: string, uid = 'c') {
   return [...new Set(files.map(({ name }) => name.split('/').at(-2)))].sort();
 }
 
-test('what was taken is fetched as it was', async () => {
+test('a backup round-trips', async () => {
   const { job, store, taken } = at('2026-12-17T03:00:00Z', 'same');
   assert.deepEqual(await taken, { sizeBytes: 7, version: '1.0.0', from: 'orders-1', deleted: [] });
   const dataFolder = join(folder, 'member');
@@ -72,7 +72,7 @@ test('what was taken is fetched as it was', async () => {
   assert.equal(readFileSync(join(dataFolder, 'backup/data'), 'utf8'), 'one two');
 });
 
-test('a backup says what is in it, and is as good where nobody could count', async () => {
+test('a backup records its counts, and succeeds without them', async () => {
   const counting = (counts: () => Promise<Counts>): Copying => ({
     ...blocks,
     copy: async (...asked) => ({ ...(await blocks.copy(...asked)), counts }),
@@ -100,7 +100,7 @@ test('a backup that was damaged is not fetched', async () => {
   assert.deepEqual(readdirSync(join(dataFolder, 'backup')), ['data.half']);
 });
 
-test('it counts only once it was read back: what a store does not give back as it got it is no backup', async () => {
+test('a backup fails if it cannot be read back unchanged', async () => {
   const kept = folderStore(join(folder, 'careless'));
   const careless: Store = {
     ...kept,
@@ -111,7 +111,7 @@ test('it counts only once it was read back: what a store does not give back as i
   assert.deepEqual(await kept.list(job.folder, signal), []);
 });
 
-test('where the member breaks off, nothing is left that looks whole', async () => {
+test('if the member disconnects, nothing is left that looks complete', async () => {
   const broken = copyOf(() =>
     Readable.from(
       (async function* () {
@@ -126,7 +126,7 @@ test('where the member breaks off, nothing is left that looks whole', async () =
   assert.deepEqual(await store.list(job.folder, signal), []);
 });
 
-test('where the store fails in the middle, its error is told, and not that the copying has ended', async () => {
+test('if the storage fails during an upload, its own error is reported', async () => {
   const endless = copyOf(
     () =>
       new Readable({
@@ -144,7 +144,7 @@ test('where the store fails in the middle, its error is told, and not that the c
   await assert.rejects(at('2026-12-17T03:00:00Z', 'full', {}, endless, full).taken, { code: 'STORE_FULL' });
 });
 
-test('an attempt that fails takes what it has kept with it, so that a full store does not stay full', async () => {
+test('a failed attempt deletes its files', async () => {
   const whole = await blocks.copy([], { password: undefined, tls: undefined, signal });
   const second = { name: 'second', open: () => Readable.from([], { objectMode: false }) };
   const copying = { ...blocks, copy: async () => ({ ...whole, parts: [...whole.parts, second] }) };
@@ -153,7 +153,7 @@ test('an attempt that fails takes what it has kept with it, so that a full store
   assert.deepEqual(await store.list(job.folder, signal), []);
 });
 
-test('older backups of the very cluster go, as many as there are too many, and those that nobody wants deleted stay', async () => {
+test("retention deletes the cluster's surplus backups, and keeps permanent ones", async () => {
   const days = [10, 11, 12, 13, 14].map((day) => `2026-12-${day}T03:00:00Z`);
   await at('2026-12-09T03:00:00Z', 'many').taken;
   await at('2026-12-09T03:00:00Z', 'many', { keep: 1, cluster: { ...cluster, uid: 'c2' } }).taken;
@@ -168,7 +168,7 @@ test('older backups of the very cluster go, as many as there are too many, and t
   assert.deepEqual(await leftIn('many', 'c2'), [named(9)]);
 });
 
-test('one that is begun earlier and ends later leaves the newer one, and so does one that is being restored', async () => {
+test('retention spares a newer backup, and one that is being restored', async () => {
   await at('2026-12-12T03:00:00Z', 'both', { keep: 1 }).taken;
   const older = at('2026-12-11T03:00:00Z', 'both', { keep: 1 });
   await older.taken;
@@ -181,7 +181,7 @@ test('one that is begun earlier and ends later leaves the newer one, and so does
   assert.deepEqual(await leftIn('both'), ['20261216T030000-1']);
 });
 
-test('one that is extra takes the place of no other, and goes with those of its time', async () => {
+test('an extra backup does not count towards `keep`, and expires with its neighbours', async () => {
   const made = async (day: number, more = {}) =>
     (await at(`2026-12-${day}T03:00:00Z`, 'extra', { keep: 2, ...more }).taken).deleted.length;
   const deleted = [await made(10), await made(11), await made(12, { extra: true }), await made(13)];
@@ -189,7 +189,7 @@ test('one that is extra takes the place of no other, and goes with those of its 
   assert.deepEqual(await leftIn('extra'), ['20261213T030000-1', '20261214T030000-1']);
 });
 
-test('the log goes with the oldest backup that needs it', async () => {
+test('the archive is pruned with the oldest backup that needs it', async () => {
   const writing = (logFile: string): Copying => ({
     ...blocks,
     copy: async (...asked) => ({ ...(await blocks.copy(...asked)), logFile }),
@@ -208,7 +208,7 @@ test('the log goes with the oldest backup that needs it', async () => {
   assert.deepEqual(await left(), pieces.slice(2));
 });
 
-test('a backup that stays for ever holds its log while it is being restored, or is to be', async () => {
+test('a permanent backup retains its archive during a restore', async () => {
   const writing = (logFile: string): Copying => ({
     ...blocks,
     copy: async (...asked) => ({ ...(await blocks.copy(...asked)), logFile }),
@@ -229,7 +229,7 @@ test('a backup that stays for ever holds its log while it is being restored, or 
   assert.equal(await left('forever-awaited', false, ['shop/ns/orders/c/20261210T030000-1']), 2);
 });
 
-test('a backup is as good where an older one cannot be deleted, and says so', async () => {
+test('a backup succeeds if an expired one cannot be deleted, and reports that', async () => {
   const { job, taken } = at('2026-12-10T03:00:00Z', 'unfit', { keep: 1 });
   await taken;
   writeFileSync(join(folder, 'unfit', job.folder, 'manifest.json'), 'no');
@@ -238,12 +238,12 @@ test('a backup is as good where an older one cannot be deleted, and says so', as
   assert.match(trouble ?? '', /is no JSON/);
 });
 
-test('or those that are too old', async () => {
+test('retention by age', async () => {
   for (const day of ['10', '11', '17']) await at(`2026-12-${day}T03:00:00Z`, 'old', { keep: '6d' }).taken;
   assert.deepEqual(await leftIn('old'), ['20261211T030000-1', '20261217T030000-1']);
 });
 
-test('files of their own are named as the coreos etcd-operator does, and none goes but older ones of the very name', async () => {
+test('single-file backups are named as by the CoreOS etcd-operator, and retention matches the exact name', async () => {
   const revisions = ['3', '9', '10', '11'];
   const copying: Copying = {
     ...blocks,

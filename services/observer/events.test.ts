@@ -53,7 +53,7 @@ const said = (decision: Decision, before: WrittenStatus = {}, after?: WrittenSta
     ({ type, reason, message }) => `${type} ${reason}: ${message}`,
   );
 
-test('each step that changed something is told in its own words, with what came of it', () => {
+test('each step that acted gets an Event with its reason and outcome', () => {
   const steps = [{}, { step: 'addMember', why: 'example-4: 3 members, 5 wanted', detail: 'member id 7' }];
   assert.deepEqual(said(decided(steps)), [
     'Normal CreatePod: pod a: made',
@@ -61,7 +61,7 @@ test('each step that changed something is told in its own words, with what came 
   ]);
 });
 
-test('a step that failed is a warning, and what found nothing to do or was skipped is no news', () => {
+test('a failed step is a Warning, and no-op or skipped steps get no Event', () => {
   const steps = [
     { outcome: 'failed' as const, detail: 'no quota left' },
     { outcome: 'nothing' as const, detail: 'it exists already' },
@@ -71,11 +71,11 @@ test('a step that failed is a warning, and what found nothing to do or was skipp
   assert.deepEqual(said(decided(steps)), ['Warning CreatePodFailed: pod a: made: no quota left']);
 });
 
-test('a pass that did nothing and changed nothing is not told', () => {
+test('an idle reconcile gets no Event', () => {
   assert.deepEqual(said(decided()), []);
 });
 
-test('a condition that turns is told, as a warning when it turns to the bad', () => {
+test('a changed condition gets an Event, a Warning if it worsens', () => {
   const well = conditions(['Available', 'True'], ['Recovering', 'False']);
   const ill = conditions(['Available', 'False'], ['Recovering', 'True']);
   assert.deepEqual(said(decided(), well, ill), [
@@ -89,7 +89,7 @@ test('a condition that turns is told, as a warning when it turns to the bad', ()
   assert.deepEqual(said(decided(), ill, conditions(['Available', 'False'], ['Recovering', 'Unknown'])), []);
 });
 
-test('of a new cluster only that it became Available is news, not that all is as it should be', () => {
+test('a new healthy cluster gets an Event only for Available', () => {
   const first = conditions(['Available', 'False'], ['Recovering', 'False'], ['Blocked', 'False']);
   assert.deepEqual(said(decided(), {}, first), []);
   assert.deepEqual(said(decided(), {}, conditions(['Available', 'True'])), [
@@ -97,19 +97,19 @@ test('of a new cluster only that it became Available is news, not that all is as
   ]);
 });
 
-test('a cluster that is blocked from its first pass says so', () => {
+test('a cluster that is blocked from its first reconcile gets an Event', () => {
   assert.deepEqual(said(decided(), {}, conditions(['Blocked', 'True'])), [
     'Warning Blocked: Blocked message',
   ]);
 });
 
-test('a cluster that is blocked for another reason than before is told again, for the same reason it is not', () => {
+test('a blocked cluster gets another Event only if the reason changes', () => {
   const before = conditions(['Blocked', 'True', 'QuorumLost']);
   assert.deepEqual(said(decided(), before, before), []);
   assert.equal(said(decided(), before, conditions(['Blocked', 'True', 'InvalidSpec'])).length, 1);
 });
 
-test('an upgrade is told when it begins and when it ends, and is no warning', () => {
+test('an upgrade gets Normal Events at its start and end', () => {
   const running = conditions(['Upgrading', 'True', 'RollingUpgrade']);
   const rest = conditions(['Upgrading', 'False', 'NoUpgrade']);
   assert.deepEqual(
@@ -128,7 +128,7 @@ test('events are about the resource, from the time and by the worker of the deci
   assert.equal(event?.['reportingInstance'], 'worker-a');
 });
 
-test('the same record makes the same names, so that one that comes twice is told once', () => {
+test('a redelivered record creates no duplicate Events', () => {
   const names = (decision: Decision) =>
     eventsOf(decision, resource, {}, undefined).map(({ metadata }) => metadata.name);
   const decision = decided([{}, {}, {}]);

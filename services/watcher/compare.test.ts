@@ -22,7 +22,7 @@ const told = (type: 'added' | 'modified' | 'deleted', object: KubeObject): [stri
 const missing = (...given: Parameters<typeof missingEvents>) =>
   missingEvents(...given).map((change) => `${change.type} ${change.subject}`);
 
-test('what the stream knows as it is needs no event', () => {
+test('an unchanged object needs no event', () => {
   const last = new Map([told('added', pod('a', 'u1', '1')), told('deleted', pod('b', 'u2', '2'))]);
   assert.deepEqual(missing(listed(pod('a', 'u1', '1')), last, resourceTypes.pod), []);
 });
@@ -38,7 +38,7 @@ test('an object that was replaced under its name is deleted first', () => {
   assert.deepEqual(missing(listed(pod('a', 'u9', '9')), last, resourceTypes.pod), ['vanished a', 'added a']);
 });
 
-test('one that came back after its deletion was told is added', () => {
+test('an object that reappears after its deletion event is added', () => {
   const last = new Map([told('deleted', pod('a', 'u1', '1'))]);
   assert.deepEqual(missing(listed(pod('a', 'u9', '9')), last, resourceTypes.pod), ['added a']);
 });
@@ -48,7 +48,7 @@ test('objects of other kinds are not missed', () => {
   assert.deepEqual(missing(new Map(), new Map([told('added', service)]), resourceTypes.pod), []);
 });
 
-test('after the missing events, the stream tells what was listed, and nothing is missing any more', () => {
+test('after the missing events are published, the stream matches the list', () => {
   const object = fc
     .record({ name: fc.constantFrom('a', 'b', 'c'), uid: fc.constantFrom('u1', 'u2'), version: fc.nat(3) })
     .map(({ name, uid, version }) => pod(name, uid, String(version)));

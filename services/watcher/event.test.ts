@@ -24,7 +24,7 @@ function object(metadata: Partial<KubeObject['metadata']>, rest: object = {}): K
   return { apiVersion: 'v1', kind: 'Pod', metadata: { ...standard, ...metadata }, ...rest };
 }
 
-describe('the place of an object', () => {
+describe('the subject of an object', () => {
   test('a custom resource is its own cluster', () => {
     const place = placeOf(object({ name: 'my.db' }), custom, context);
     assert.deepEqual(place, { subject: 'quorate.events.local.etcd.prod.my_db.etcdclusters.my_db' });
@@ -70,7 +70,7 @@ describe('the event of a change', () => {
     assert.deepEqual(one?.data, object({}, { spec: { a: 1 } }));
   });
 
-  test('says who wrote last, as far as seconds tell, and of a deletion nobody', () => {
+  test('names the last writers, except for a deletion', () => {
     const written = (manager: string, time: string, subresource?: string) => ({ manager, time, subresource });
     const managedFields = [
       written('kubectl-patch', '2026-01-02T03:04:05Z'),
@@ -85,7 +85,7 @@ describe('the event of a change', () => {
     assert.ok(!('changedby' in eventOf(object({}), 'modified', context, now)));
   });
 
-  test('an unseen deletion tells the last state as it was told', () => {
+  test('a missed deletion has the last known state', () => {
     const secret = object({}, { kind: 'Secret', data: { password: 'Y2FuYXJ5' } });
     const last = eventOf(secret, 'added', context, now);
     const vanished = vanishedEventOf(last, context, now);
@@ -94,11 +94,11 @@ describe('the event of a change', () => {
   });
 });
 
-describe('what leaves Kubernetes of an object', () => {
+describe('redaction', () => {
   const tokenOf = (data: object, key = context.digestKey) =>
     redact(object({}, { kind: 'Secret', data }), key)['data'];
 
-  test('of a Secret, the names of its keys and whether each changed, wherever kubectl left a copy', () => {
+  test("a Secret keeps only its key names and digests, also in kubectl's annotation", () => {
     const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': '{"data":{"a":"Y2FuYXJ5"}}' };
     const fields = { kind: 'Secret', data: { a: 'Y2FuYXJ5' }, stringData: { plain: 'canary' } };
     assert.doesNotMatch(JSON.stringify(redact(object({ annotations }, fields), 'key')), /Y2FuYXJ5|canary/);
@@ -107,7 +107,7 @@ describe('what leaves Kubernetes of an object', () => {
     assert.notDeepEqual(tokenOf({ a: 'MQ==' }), tokenOf({ a: 'MQ==' }, 'another key'));
   });
 
-  test('no value of a variable, nor what a container said of it; the names of things stay', () => {
+  test('variable values are removed, also from termination messages, and names stay', () => {
     const env = [
       { name: 'PASSWORD', value: 'canary-4e' },
       { name: 'STAGE', value: 'production' },
@@ -133,7 +133,7 @@ describe('what leaves Kubernetes of an object', () => {
     assert.ok(JSON.stringify(pod).includes(message));
   });
 
-  test('of one that is nested deeper than the stack can follow, which one it is', () => {
+  test('an object that is nested too deeply keeps only its identity', () => {
     const deep = JSON.parse(`${'['.repeat(9000)}"canary"${']'.repeat(9000)}`);
     assert.deepEqual(redact(object({}, { spec: { deep } }), 'key'), object({}));
   });

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { Registry } from 'prom-client';
 import { changeLag } from './metrics.ts';
 
-test('the lag of a change is counted from when Kubernetes noted the last one of the object', async () => {
+test("the lag of a change is measured from the object's last managedFields time", async () => {
   const registry = new Registry();
   const published = changeLag(registry);
   const at = (ageMs: number) => `${new Date(Date.now() - ageMs).toISOString().slice(0, 19)}Z`;

@@ -29,7 +29,7 @@ beforeEach(() => {
 });
 
 describe('looks', () => {
-  test('follow a pass that found a cluster at rest, one after the other, until a pass is due', async () => {
+  test('follow a reconcile in steady state, until the next reconcile is due', async () => {
     const ending = resting();
     assert.equal(ending.requeueAfterMs, 0.75 * periodMs);
     let count = 0;
@@ -39,7 +39,7 @@ describe('looks', () => {
     assert.deepEqual([...new Set(state.counted)], ['test same']);
   });
 
-  test('give way to a pass within a minute where something is read that no event tells of', () => {
+  test('yield to a reconcile within a minute if the cluster depends on unwatched objects', () => {
     const reading = {
       ...engine,
       look: { ...(engine.look as NonNullable<typeof engine.look>), isUnwatched: () => true },
@@ -54,7 +54,7 @@ describe('looks', () => {
     assert.deepEqual(looks.after(engine, woken), { requeueAfterMs: 10_000 });
   });
 
-  test('ask the members of a cluster at rest, also where its plan wants no other pass', () => {
+  test('query an idle cluster even if its plan has no requeue', () => {
     const plan = { reason: 'Healthy', message: '', steps: [], status: undefined };
     const patient = { ...engine, plan: () => plan };
     const decision = pass({ members: calm }, { plan });
@@ -64,32 +64,32 @@ describe('looks', () => {
     });
   });
 
-  test('name what has changed, for a pass', async () => {
+  test('name the changed members in the trigger', async () => {
     says.set('at b', 'leads');
     assert.deepEqual(await later(resting()), { eventId: 'look/b' });
     assert.deepEqual(state.counted, ['test changed']);
   });
 
-  test('give way to a pass where another version, or nobody known, has left the note', async () => {
+  test('yield to a reconcile if the baseline is malformed or from another version', async () => {
     const ending = resting();
     const newer = { ...engine, version: engine.version + 1 };
     assert.equal(await later(ending, newer), 'unknown');
     for (const note of ['anything', null]) assert.equal(await looks.look(engine, note, signal), 'unknown');
   });
 
-  test('give way to a pass where the next one would be later than one may be', async () => {
+  test('yield to a reconcile if the next one is scheduled too late', async () => {
     const ending = resting();
     assert.equal(await later(ending), 'same');
     state.nowMs = -periodMs;
     assert.equal(await later(ending), 'unknown');
   });
 
-  test('do not follow a pass after which something is due: that asks for another pass', () => {
+  test('do not follow a reconcile that leaves work to do', () => {
     const decision = pass({ members: calm, dueAtMs: 60_000 });
     assert.deepEqual(looks.after(engine, decision), { requeueAfterMs: 10_000 });
   });
 
-  test('leave a pass for when something is due, also where the plan wants none before', () => {
+  test('schedule a reconcile for the next due action', () => {
     const decision = pass({ members: calm, hidden: true });
     const after = (dueAtMs?: number) => {
       const { requeueAfterMs, ...plan } = { ...decision.plan, ...(dueAtMs !== undefined && { dueAtMs }) };
@@ -98,7 +98,7 @@ describe('looks', () => {
     assert.deepEqual([after(), after(60_000)], [{}, { requeueAfterMs: 60_000 }]);
   });
 
-  test('are as often as a plan wants to be made again, where that is oftener', () => {
+  test("use the plan's requeue interval if that is shorter", () => {
     const after = (everyMs: number) => looks.after(engine, pass({ members: calm, everyMs })).look?.everyMs;
     assert.deepEqual([after(30_000), after(2000)], [10_000, 2000]);
   });

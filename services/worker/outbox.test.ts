@@ -57,7 +57,7 @@ function bus() {
   };
 }
 
-test('while NATS is away records wait in their order', async () => {
+test('records are buffered in order while NATS is down', async () => {
   const nats = bus();
   const outbox = openOutbox(nats, async () => {}, createTestLog());
   nats.state.isThere = false;
@@ -90,7 +90,7 @@ test('a record that is too large is stored without spec and facts, and refused o
   await outbox.close();
 });
 
-test('after the streams were lost the next pass is recorded, though it says the same as the last', async () => {
+test('after the streams were lost, a repeated reconcile is recorded again', async () => {
   const nats = bus();
   const outbox = openOutbox(nats, async () => {}, createTestLog());
   send(outbox, pass('one', 1));
@@ -102,7 +102,7 @@ test('after the streams were lost the next pass is recorded, though it says the 
   await outbox.close();
 });
 
-test('of two clusters, one waits not for the other; each cluster has one record on its way', async () => {
+test('clusters are sent concurrently, with one record in flight each', async () => {
   const nats = bus();
   const sent: string[] = [];
   const { promise: answered, resolve: answer } = Promise.withResolvers<void>();
@@ -123,7 +123,7 @@ test('of two clusters, one waits not for the other; each cluster has one record 
   await outbox.close();
 });
 
-test('a pass is told whether its record was stored in time, and its cluster is woken once one was stored late', async () => {
+test('a reconcile learns whether its record was stored in time, and a late record triggers another', async () => {
   const nats = bus();
   /** What was stored when a cluster was woken. */
   const woken = new Map<string, string[]>();
@@ -145,7 +145,7 @@ test('a pass is told whether its record was stored in time, and its cluster is w
   await outbox.close();
 });
 
-test('a record is late where NATS is silent for long, or the cluster is no longer held', async (t) => {
+test('a record is late if NATS is slow, or the lock is lost', async (t) => {
   const nats = bus();
   const { promise: answered, resolve: answer } = Promise.withResolvers<void>();
   const publishDecision: typeof nats.publishDecision = async (...record) => {
@@ -171,7 +171,7 @@ test('a record is late where NATS is silent for long, or the cluster is no longe
   await outbox.close();
 });
 
-test('one record that NATS does not take holds up no other, and makes none late for long', async () => {
+test('a rejected record does not block the others', async () => {
   const nats = bus();
   let isTaken = false;
   const publishDecision: typeof nats.publishDecision = async (...record) => {
@@ -192,7 +192,7 @@ test('one record that NATS does not take holds up no other, and makes none late 
   await outbox.close();
 });
 
-test('of records that are too many to keep the oldest are given up, and all the clusters are woken when NATS is back', async () => {
+test('a full buffer drops the oldest records, and their clusters are reconciled when NATS is back', async () => {
   const nats = bus();
   const woken: string[] = [];
   const wake = async (each: string) => void woken.push(each);

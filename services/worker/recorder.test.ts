@@ -27,7 +27,7 @@ function pass(change: Partial<Decision> = {}): Decision {
   };
 }
 
-test('a pass that finds the same again is not recorded, and one that is woken, finds, does or suffers anything is', () => {
+test('a repeated reconcile is recorded only if it was triggered, or something changed', () => {
   const recorder = createRecorder();
   const first = pass();
   assert.deepEqual(recorder.next(first), { ...first, sequence: 1 });
@@ -44,7 +44,7 @@ test('a pass that finds the same again is not recorded, and one that is woken, f
     assert.equal(recorder.next(pass(change))?.sequence, index + 2, JSON.stringify(change));
 });
 
-test('what fails again and again in the same way is recorded once, and once more when it has lasted', () => {
+test('a repeated failure is recorded once, and again when it persists', () => {
   const recorder = createRecorder();
   const failing = (failures: number, message = 'refused') => {
     const step = { step: 'x', why: '', outcome: 'failed' as const, durationMs: failures };
@@ -55,7 +55,7 @@ test('what fails again and again in the same way is recorded once, and once more
   assert.ok(failing(101, 'refused for another reason'));
 });
 
-test('clusters are told apart, what is forgotten is recorded with the next number, and so is one pass an hour', () => {
+test('sequence numbers are per cluster, and a reconcile is recorded after `forget` and once an hour', () => {
   const recorder = createRecorder();
   const other = { key: 'etcd/default/b' };
   const numbers = (...decisions: Decision[]) =>
@@ -69,7 +69,7 @@ test('clusters are told apart, what is forgotten is recorded with the next numbe
   assert.deepEqual(numbers(at('00:59:59'), at('01:01:00'), at('01:59:59')), [undefined, 4, undefined]);
 });
 
-test('only the clusters that had a pass last are remembered; the next pass of another is recorded', () => {
+test('the next reconcile of a cluster evicted from the cache is recorded', () => {
   const recorder = createRecorder(2);
   const isRecorded = (name: string) => recorder.next(pass({ key: `etcd/default/${name}` })) !== undefined;
   assert.deepEqual(['a', 'b', 'a', 'c'].map(isRecorded), [true, true, false, true]);

@@ -9,7 +9,7 @@ import type { Tasks } from '../../libs/queue/tasks.ts';
 import { createTestLog } from '../../test/support/log.ts';
 import { resync } from './resync.ts';
 
-test('when Redis has lost what was due, deleted clusters are woken as well whose claims are kept for a while', async () => {
+test('after a Redis data loss, deleted clusters with retained PVCs are reconciled too', async () => {
   const kube = createMemoryKube();
   const put = (name: string, more: object) =>
     kube.put(resourceTypes.claim, {
@@ -26,7 +26,7 @@ test('when Redis has lost what was due, deleted clusters are woken as well whose
   assert.deepEqual(await wokenIn(kube), ['redis/shop/cache']);
 });
 
-test('what the API refuses, as of a namespace that is gone, keeps no other cluster from being woken', async () => {
+test('a rejected list does not stop the resync of other clusters', async () => {
   const kube = createMemoryKube();
   const type = resourceTypeOf(engines[0]?.resource as ResourceDefinition);
   kube.put(type, {

@@ -36,7 +36,7 @@ const times = (spans: PassSpan[]): unknown[] =>
     ...(parts.length === 0 ? [] : [times(parts)]),
   ]);
 
-test('the parts of a pass follow each other, and its steps end with the last', () => {
+test('the phases of a reconcile are consecutive, and its steps end with the last', () => {
   assert.deepEqual(times(passSpans(decision, startMs + 101)), [
     ['observe', 0, 50],
     ['plan', 50, 55],
@@ -51,7 +51,7 @@ test('the parts of a pass follow each other, and its steps end with the last', (
   ]);
 });
 
-test('the part that failed ends when the pass did, and there is none after it', () => {
+test('a failed phase ends with the reconcile, and is the last', () => {
   const none = { observe: 0, plan: 0, act: 0 };
   const { plan: _, ...undecided } = { ...decision, steps: [] };
   const unread = { ...undecided, facts: null, durationMs: none };

@@ -14,7 +14,7 @@ const { namespace, name } = cluster;
 const { resource } = rules;
 const { kind } = resource;
 
-test('backups stay that a Restore may take, whether it names one or the cluster', async () => {
+test('a backup that a Restore may need is retained, whether the Restore names it or its cluster', async () => {
   const kube = createMemoryKube();
   const about = (of: string, annotations = {}) => ({
     metadata: { namespace, name: of, uid: of, annotations },

@@ -59,13 +59,13 @@ const notedBy = ({ steps }: ReturnType<typeof plan>): BackupNotes => {
 };
 const stepsOf = ({ steps }: ReturnType<typeof plan>) => steps.map(({ step }) => step);
 
-test('an attempt is noted before its pod is made, and has a folder of its own', () => {
+test('an attempt is recorded before its pod is created, and has its own folder', () => {
   const first = planFor({});
   assert.deepEqual(stepsOf(first), ['recordNotes', 'createPod']);
   assert.deepEqual(notedBy(first), begun);
 });
 
-test('a pod that was lost is another attempt; after six somebody has to look', () => {
+test('a lost pod starts another attempt, up to six', () => {
   const second = planFor({ notes: begun });
   const { attempt, folder } = notedBy(second);
   assert.deepEqual([attempt, folder], [2, 'shop/ns/orders/c/20261217T030000-b-2']);
@@ -73,7 +73,7 @@ test('a pod that was lost is another attempt; after six somebody has to look', (
   assert.deepEqual([last.reason, stepsOf(last)], ['Failed', ['tellCluster', 'recordNotes']]);
 });
 
-test('how it ended is told and noted before its pod goes, and older ones that were deleted are forgotten', () => {
+test('the result is recorded before the pod is deleted, and expired Backups are deleted', () => {
   const deleted = ['shop/ns/orders/c/old'];
   const done = planFor({ notes: begun, pods: pods({ phase: 'Succeeded', taken: { ...taken, deleted } }) });
   assert.deepEqual(stepsOf(done), ['tellCluster', 'forgetBackups', 'recordNotes']);
@@ -84,7 +84,7 @@ test('how it ended is told and noted before its pod goes, and older ones that we
   assert.deepEqual(planFor({ notes }).steps, []);
 });
 
-test('a pod that never starts is a failed attempt, and goes before the next is made', () => {
+test('a pod that never starts fails its attempt, and is deleted before the next', () => {
   const since = nowMs - 11 * 60_000;
   const stuck = { phase: 'Pending', createdAtMs: since, trouble: 'secret "key" not found' };
   const again = planFor({ notes: begun, pods: pods(stuck) });
@@ -97,7 +97,7 @@ test('a pod that never starts is a failed attempt, and goes before the next is m
   );
 });
 
-test('how far it is stands in its status', () => {
+test('the status shows the progress', () => {
   const said = (progress: BackupFacts['progress']) => {
     const { status, message } = planFor({ notes: begun, pods: pods(), progress });
     return [message, status?.['size']];
@@ -110,12 +110,12 @@ test('how far it is stands in its status', () => {
   ]);
 });
 
-test('a backup that is to be restored is spared', () => {
+test('retention spares a backup that a Restore needs', () => {
   const made = planFor({ needed: ['shop/ns/orders/c/old'] }, { ...spec, keep: 1 });
   assert.match(JSON.stringify(made.steps[1]?.args), /spared.*orders\/c\/old/);
 });
 
-test('what can pass is tried again after a pause, and what cannot is not', () => {
+test('a transient error is retried after a delay, and a permanent one is not', () => {
   const failed = (retryable: boolean) => ({ code: 'X', message: 'no bucket', retryable });
   const end = { notes: begun, pods: pods({ phase: 'Failed', endedAtMs: nowMs, failed: failed(true) }) };
   const again = planFor(end);
@@ -124,7 +124,7 @@ test('what can pass is tried again after a pause, and what cannot is not', () =>
   assert.deepEqual([over.reason, over.message], ['Failed', 'no bucket']);
 });
 
-test('without a cluster, a member or a place it waits, and says for what', () => {
+test('without a cluster, a ready member or a destination it waits, and says why', () => {
   const none = { ok: true, value: null } as const;
   assert.equal(planFor({ cluster: none }).reason, 'NoCluster');
   assert.equal(planFor({ cluster: { ok: true, value: { ...cluster, hosts: [] } } }).reason, 'NoMember');
@@ -133,7 +133,7 @@ test('without a cluster, a member or a place it waits, and says for what', () =>
   assert.match(planFor({ kinds: ['Redis'] }).blocked?.action ?? '', /Redis/);
 });
 
-test('the place may be that of the cluster', () => {
+test("the destination defaults to the cluster's", () => {
   const place = { to: { s3: { bucket: 'orders' } }, encryption: { secret: 'key' } };
   const { to: _nowhere, ...rest } = spec;
   const begins = planFor({ cluster: { ok: true, value: { ...cluster, place } } }, rest);
@@ -141,7 +141,7 @@ test('the place may be that of the cluster', () => {
   assert.match(JSON.stringify(begins.steps[1]?.args), /"secretName":"key"/);
 });
 
-test('what a cluster encrypts stays encrypted at another place, and a key may be given without a place', () => {
+test("a cluster's encryption also applies to another destination, and a key can be set alone", () => {
   const place = { to: { s3: { bucket: 'orders' } }, encryption: { secret: 'key' } };
   const found = { cluster: { ok: true, value: { ...cluster, place } } } as const;
   const elsewhere = notedBy(planFor(found));

@@ -49,7 +49,7 @@ function backupTo(to: object) {
 
 const claim = { claim: { name: 'backups' } };
 
-test('a pod that a quota refuses is tried for over two hours, and the refusal is told', async (t) => {
+test('a pod that a quota rejects is retried for over two hours, and the status has the reason', async (t) => {
   t.mock.timers.enable({ apis: ['Date'], now: 0 });
   const { kube, pass } = backupTo(claim);
   kube.create = () => Promise.reject(new QuorateError('KUBE_QUOTA_EXCEEDED', 'exceeded quota: pods'));

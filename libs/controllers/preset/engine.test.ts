@@ -77,7 +77,7 @@ function clusterWith(spec: object, metadata: Partial<ObjectMeta> = {}) {
   };
 }
 
-test('a cluster takes the values once, and nothing that happens to the preset reaches it', async () => {
+test("a cluster copies the preset's values once, and later changes of the preset do not affect it", async () => {
   const { kube, offer, spec, pass } = clusterWith({ storage: { size: '2Gi' } });
   assert.match(await pass(), /^PresetRefused: preset small is not in namespace team/);
   const pod = { env: [{ name: 'KEY', value: 'planted' }] };
@@ -107,7 +107,7 @@ test('a default stays where an apply has written it', async () => {
   }
 });
 
-test('an edit beyond a limit waits until that is wider, and takes no other values then', async () => {
+test('an edit beyond a limit is blocked until the limit is raised, which changes no other value', async () => {
   const { offer, edit, spec, pass } = clusterWith({});
   offer('small', small);
   await pass();
@@ -119,7 +119,7 @@ test('an edit beyond a limit waits until that is wider, and takes no other value
   assert.deepEqual([spec().members, spec().storage.size], [5, '1Gi']);
 });
 
-test('another preset replaces what the first gave, and not what was edited since', async () => {
+test("another preset replaces the values of the first, but not the user's edits", async () => {
   const { offer, edit, spec, pass } = clusterWith({});
   offer('small', small);
   offer('large', { values: { members: 5, storage: { size: '1Ti' } } });
@@ -129,7 +129,7 @@ test('another preset replaces what the first gave, and not what was edited since
   assert.deepEqual([spec().members, spec().storage.size], [2, '1Ti']);
 });
 
-test('a preset that does not fit writes nothing, and the field is named', async () => {
+test('an invalid preset changes nothing, and the field is named', async () => {
   for (const [said, named] of [
     [{ kind: 'Other' }, /is for Other, not for Toy/],
     [{ values: { membres: 1 } }, /membres: a Toy takes no such field/],
@@ -149,7 +149,7 @@ test('a preset that does not fit writes nothing, and the field is named', async 
   }
 });
 
-test('a cluster that has begun without a preset takes only limits, also of the next one', async () => {
+test('a cluster created without a preset takes only the limits of later ones', async () => {
   const { offer, edit, spec, pass } = clusterWith({}, { annotations: { [notesAnnotation]: '{}' } });
   for (const name of ['small', 'other']) {
     offer(name, small);
@@ -161,7 +161,7 @@ test('a cluster that has begun without a preset takes only limits, also of the n
   assert.match(await pass(), /^PresetRefused: .* at most 4/);
 });
 
-test('with the claims of a deleted cluster, the spec itself must say what has to fit them', async () => {
+test('with the PVCs of a deleted cluster, the spec must set the fields that have to match them', async () => {
   const { kube, offer, edit, spec, pass } = clusterWith({});
   const labels = labelsOf({ engine: 'toy', namespace: 'team', name: 'shop' });
   const metadata = { namespace: 'team', name: 'shop-0', labels };

@@ -54,7 +54,7 @@ function kubeWithRestores() {
   return { kube, put, pass, annotations };
 }
 
-test('of two restores that replace the same, each does so once at most, and the later one wins', async () => {
+test('two in-place restores of a cluster each run at most once, and the later one wins', async () => {
   for (const order of [
     ['early', 'late'],
     ['late', 'early'],
@@ -84,7 +84,7 @@ test('of two restores that replace the same, each does so once at most, and the 
   }
 });
 
-test('a restore that is deleted and applied again replaces nothing; one that was refused goes on once it is corrected', async () => {
+test('a recreated Restore does not run again, and a rejected one continues once corrected', async () => {
   const { kube, put, pass, annotations } = kubeWithRestores();
   kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec: {} });
   const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/it' };
@@ -106,7 +106,7 @@ test('a restore that is deleted and applied again replaces nothing; one that was
   assert.deepEqual(annotations(), restored);
 });
 
-test('who reads a backup that is to go to a moment knows how much room there is for that', async () => {
+test('the verification of a PITR gets the volume size', async () => {
   const { kube, put, pass } = kubeWithRestores();
   const spec = { storage: { size: '2Ki' } };
   kube.put(type, { apiVersion: 'x/v1', kind: resource.kind, metadata: { namespace, name }, spec });
@@ -116,7 +116,7 @@ test('who reads a backup that is to go to a moment knows how much room there is 
   assert.match(JSON.stringify(kube.kept(resourceTypes.pod)), /roomBytes\W+2048/);
 });
 
-test('of a cluster, the last backup is taken that lies where its log does', async () => {
+test("PITR uses the latest backup at the archive's destination", async () => {
   const { kube, put, pass } = kubeWithRestores();
   const [to, other] = [{ claim: { name: 'backups' } }, { claim: { name: 'other' } }];
   kube.put(type, {
@@ -146,7 +146,7 @@ test('of a cluster, the last backup is taken that lies where its log does', asyn
   assert.match(JSON.stringify(kube.kept(resourceTypes.pod)), /in\/own/);
 });
 
-test('what an earlier restore of the same name has done counts for no other backup, and for no cluster that is going', async () => {
+test('an earlier Restore of the same name does not count for another backup, or for a terminating cluster', async () => {
   const { kube, put, pass, annotations } = kubeWithRestores();
   const from = { kind: resource.kind, to: { claim: { name: 'backups' } }, location: 'of/it' };
   const origin = {
@@ -168,7 +168,7 @@ test('what an earlier restore of the same name has done counts for no other back
   assert.equal(await pass('back'), 'ClusterEnding');
 });
 
-test('a restore knows the cluster that it has made, also when the backup is deleted meanwhile', async () => {
+test('a Restore recognizes its cluster after the backup is deleted', async () => {
   const { kube, put, pass, annotations } = kubeWithRestores();
   const ended = { at: '2026-12-17T03:00:00Z' };
   const notes = {

@@ -91,13 +91,13 @@ function planFor(
   return [decided.reason, ...decided.steps.map(({ step }) => step)];
 }
 
-test('a new cluster begins with the backup, and that it did is noted', () => {
+test('a new cluster is restored from the backup, and the result is recorded', () => {
   assert.deepEqual(planFor(null), ['Creating', 'createCluster']);
   assert.deepEqual(planFor({ isOurs: true, formed: false }), ['Beginning']);
   assert.deepEqual(planFor({ isOurs: true }), ['Complete', 'recordNotes']);
 });
 
-test('a new cluster begins only when it is known that the log leads to the moment that was asked for', () => {
+test('a cluster is created for PITR only if the archive covers the target time', () => {
   const at = '2026-12-17T02:00:00.000Z';
   const name = `orders-verify-${digest(['restore', 'shop/1', at]).slice(0, 8)}`;
   assert.deepEqual(planFor(null, { at }), ['Verifying', 'createPod']);
@@ -112,7 +112,7 @@ test('a new cluster begins only when it is known that the log leads to the momen
   ]);
 });
 
-test('a cluster that is there is replaced only on request, and only where what it has can stay', () => {
+test('an existing cluster is overwritten only on request, and only if its PVCs can be retained', () => {
   // Both are over, so neither strikes weeks later, when the cluster serves nobody for a moment.
   assert.deepEqual(planFor({}, { replace: false }), ['ClusterExists', 'recordNotes']);
   assert.deepEqual(planFor({ mayEnd: false }), ['NoClaims', 'recordNotes']);
@@ -126,12 +126,12 @@ test('the whole backup is read before it replaces anything', () => {
   assert.deepEqual(planFor({ isReplaced: true }), ['Replacing']);
 });
 
-test('a reader that was ended before it had read all proves nothing', () => {
+test('an interrupted verification does not count', () => {
   const ended = { phase: 'Succeeded', endedAtMs: nowMs - 10_000 };
   assert.deepEqual(planFor({}, { pod: ended }), ['Retrying', 'deletePod']);
 });
 
-test('a restore that could not begin for a day is over: the cluster has other data by now', () => {
+test('a Restore that cannot start within a day fails', () => {
   const dayMs = 24 * 3_600_000;
   const tooLate = ['TooLate', 'recordNotes'];
   assert.deepEqual(planFor({}, { askedAtMs: nowMs - dayMs - 1 }), tooLate);
@@ -139,7 +139,7 @@ test('a restore that could not begin for a day is over: the cluster has other da
   assert.deepEqual(planFor({}, { pod: { ...verified, endedAtMs: nowMs - dayMs - 1 } }), tooLate);
 });
 
-test('a damaged backup replaces nothing, and a store that does not answer is asked again', () => {
+test('a corrupt backup replaces nothing, and unreachable storage is retried', () => {
   const failed = { code: 'BACKUP_DAMAGED', message: 'not as it was kept', retryable: false };
   assert.deepEqual(planFor({}, { pod: { phase: 'Failed', failed } }), ['BackupUnfit', 'recordNotes']);
   const late = { ...failed, retryable: true };
@@ -148,14 +148,14 @@ test('a damaged backup replaces nothing, and a store that does not answer is ask
   assert.deepEqual(planFor({}, { pod: { ...pod, endedAtMs: nowMs - 10_000 } }), ['Retrying', 'deletePod']);
 });
 
-test('what one member had replaces nothing once the cluster serves again, and never will', () => {
+test('a single-member backup never overwrites a cluster that is available again', () => {
   const only = { member: 'orders-3', pod: verified };
   assert.deepEqual(planFor({ serves: false }, only), ['Replacing', 'replaceData', 'deletePod']);
   assert.deepEqual(planFor({}, only), ['ServesAgain', 'recordNotes']);
   assert.deepEqual(planFor({ uid: 'another' }, only), ['Replacing', 'replaceData', 'deletePod']);
 });
 
-test('a drill reads what it has restored, tells the cluster whether that is all, and takes it away', () => {
+test('a drill reads the restored data, reports the result on the cluster, and cleans up', () => {
   const hourMs = 3_600_000;
   const members = {
     engine: 'shop',

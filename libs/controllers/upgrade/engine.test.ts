@@ -149,7 +149,7 @@ test('of an image, only the tag is the version', () => {
   }
 });
 
-test('each wave begins when all before it have been well for long enough, and not while it is paused', async () => {
+test('a wave starts once the earlier ones have been healthy for long enough, unless paused', async () => {
   const { after, says, edit, upgraded } = await afterFirst();
   assert.match(await after(9), /^1 Watching/);
   await edit({ paused: true });
@@ -174,7 +174,7 @@ const failures: [what: string, happens: (upgrade: Upgrade) => unknown, told: Reg
   ['is deleted', ({ kube, named }) => kube.remove(type, named('c0')), /it is gone/],
 ];
 for (const [what, happens, told] of failures) {
-  test(`it stops for good when the first cluster ${what}`, async () => {
+  test(`it stops permanently when the first cluster ${what}`, async () => {
     const upgrade = await afterFirst();
     await upgrade.after(1);
     happens(upgrade);
@@ -184,7 +184,7 @@ for (const [what, happens, told] of failures) {
   });
 }
 
-test('what hinders a cluster for a minute stops it, and no other upgrade begins beside that cluster', async () => {
+test('a cluster that is degraded for a minute stops it, and blocks other Upgrades', async () => {
   const { after, says, apply } = upgradeOf();
   await after();
   says('c0', 'Upgrading', 'Degraded');
@@ -194,7 +194,7 @@ test('what hinders a cluster for a minute stops it, and no other upgrade begins 
   assert.match(await after(60), /^1 Waiting: waiting for team\/c0/);
 });
 
-test('a status that nobody has kept up to date begins no wave', async () => {
+test('a stale status starts no wave', async () => {
   const { after, down } = await afterFirst();
   down.add('c0');
   assert.match(await after(60), /^1 Watching/);
@@ -202,7 +202,7 @@ test('a status that nobody has kept up to date begins no wave', async () => {
   assert.match(await after(10), /^3 Waiting/);
 });
 
-test('a cluster that is not well is waited for, and one that somebody has upgraded further is not set back', async () => {
+test('an unhealthy cluster is waited for, and one on a newer version is not downgraded', async () => {
   const { after, says, named } = await afterFirst();
   says('c1', 'Available', 'Recovering');
   assert.match(await after(10), /^2 Waiting: waiting for team\/c1: Recovering/);
@@ -210,7 +210,7 @@ test('a cluster that is not well is waited for, and one that somebody has upgrad
   assert.match(await after(), /^2 Stopped: team\/c1: somebody has set its version to 3/);
 });
 
-test('nothing begins that would be blocked, and what has begun cannot be turned elsewhere', async () => {
+test('an Upgrade that would be blocked does not start, and a started one cannot be retargeted', async () => {
   const refused = upgradeOf({ to: '9' });
   assert.match(await refused.after(), /^0 Foreseen: team\/c0: too far; .* and 7 more/);
   assert.deepEqual(refused.kube.writes, []);
@@ -220,13 +220,13 @@ test('nothing begins that would be blocked, and what has begun cannot be turned 
   assert.match(await after(60), /^1 SpecChanged/);
 });
 
-test('nothing begins that would be blocked only on its way', async () => {
+test('an Upgrade that would be blocked halfway does not start', async () => {
   const { after, kube } = upgradeOf({ to: '8' });
   assert.match(await after(), /^0 Foreseen: team\/c0: stuck halfway/);
   assert.deepEqual(kube.writes, []);
 });
 
-test('it takes what is chosen and behind, and of other namespaces only what consents', async () => {
+test('it covers selected, outdated clusters, and in other namespaces only those that opt in', async () => {
   const labels = { tier: 'test' };
   const { after, add, upgraded } = upgradeOf({ selector: labels, waves: [] });
   add('own', { labels });
@@ -237,7 +237,7 @@ test('it takes what is chosen and behind, and of other namespaces only what cons
   assert.deepEqual(upgraded().sort(), ['consenting', 'own']);
 });
 
-test('a pass that has planned before a pause sets no version after it', async () => {
+test('a reconcile planned before a pause sets no version after it', async () => {
   const { kube, pass, edit, upgraded } = upgradeOf();
   await pass();
   const list: typeof kube.list = async (...asked) => {
@@ -266,7 +266,7 @@ test('only the tags of one image are set, and a digest is left alone', async () 
   );
 });
 
-test('a build is kept, and makes no cluster behind', async () => {
+test('a build suffix is kept, and does not make a cluster outdated', async () => {
   const labels = { tier: 'test' };
   const { after, add, named, says } = upgradeOf({
     to: '2.1',
@@ -294,7 +294,7 @@ test('another major version must be asked for', async () => {
   assert.match(await after(), /^1 Waiting/);
 });
 
-test('a cluster that is deleted before its wave is passed over', async () => {
+test('a cluster that is deleted before its wave is skipped', async () => {
   const { after, kube, named, says, upgraded } = await afterFirst();
   for (const name of ['c1', 'c9']) kube.remove(type, named(name));
   for (const count of [2, 8]) {
@@ -305,14 +305,14 @@ test('a cluster that is deleted before its wave is passed over', async () => {
   assert.match(await after(10), /^8 Complete/);
 });
 
-test('the cluster of a drill is not taken', async () => {
+test("a drill's cluster is not upgraded", async () => {
   const { after, add, upgraded } = upgradeOf({ waves: [] });
   add('drill', { ownerReferences: [{ apiVersion, kind: 'Restore', name: 'drill', uid: 'a' }] });
   await after();
   assert.deepEqual([upgraded().length, upgraded().includes('drill')], [10, false]);
 });
 
-test('the rules of the database are asked also of a cluster that is yet to take its preset', async () => {
+test('the upgrade rules also apply to a cluster whose preset is not applied yet', async () => {
   const labels = { tier: 'test' };
   const { after, add, kube, named } = upgradeOf({ to: '9', selector: labels });
   const metadata = { namespace: 'team', name: 'small' };

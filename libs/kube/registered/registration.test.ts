@@ -36,7 +36,7 @@ function refusalOf(given: KubeObject): string {
   return message;
 }
 
-test('a Secret with an id and a kubeconfig registers a kube', () => {
+test('a Secret with an ID and a kubeconfig registers a Kubernetes cluster', () => {
   const { registered, refused } = registrationsOf([secret('far', 'far-1', kubeconfig())], 'local');
   assert.deepEqual(refused, []);
   assert.deepEqual(registered.get('far-1'), { id: 'far-1', kubeconfig: kubeconfig() });
@@ -57,7 +57,7 @@ test('what is missing or wrong is named', () => {
   assert.match(refusalOf(secret('s', 'far', ftp)), /clusters\.0\.cluster\.server/);
 });
 
-test('programs and files of ours are nothing that a kubeconfig may name', () => {
+test('a registered kubeconfig may not name programs or files', () => {
   for (const field of [
     'exec',
     'auth-provider',
@@ -76,7 +76,7 @@ test('programs and files of ours are nothing that a kubeconfig may name', () => 
   );
 });
 
-test('an id is the one of the oldest Secret, and never the one of home', () => {
+test("an ID belongs to the oldest Secret, and the home cluster's is reserved", () => {
   const secrets = [
     secret('newer', 'far', kubeconfig(), 2),
     secret('older', 'far', kubeconfig({ token: 'older' }), 1),

@@ -34,7 +34,7 @@ const apply = (kube: MemoryKube, passwordVersion: string | null) =>
 
 const secretOf = (kube: MemoryKube) => kube.get(resourceTypes.secret, cluster.namespace, name);
 
-test('a password that only members need is none of theirs', async () => {
+test('a members-only password is not published to applications', async () => {
   const kube = createMemoryKube();
   const ofMembers: typeof rules = {
     ...rules,
@@ -46,7 +46,7 @@ test('a password that only members need is none of theirs', async () => {
   assert.equal((await readBinding(ofMembers, contextOf(kube), { password: 'of members' }))?.state, 'current');
 });
 
-test('an application finds all that it needs, and later another password', async () => {
+test('the binding Secret has all connection details, and follows a password change', async () => {
   const kube = createMemoryKube();
   const read = async (password?: string) =>
     (await readBinding(ofPrimary, contextOf(kube), { password }))?.state;
@@ -74,14 +74,14 @@ test('an application finds all that it needs, and later another password', async
   assert.equal(decodeURIComponent(new URL(uri).password), password);
 });
 
-test('where a database speaks TLS at another port, applications find that with its authority', () => {
+test('the binding Secret has the TLS port and the CA', () => {
   const address = { type: 'db', host: 'example', port: 1, scheme: 'db', tlsOption: 'tls=true', tlsPort: 2 };
   const { port, uri } = bindingEntries(address, { authority: 'of members' });
   assert.deepEqual({ port, uri }, { port: '2', uri: 'db://example:2/?tls=true' });
   assert.equal(bindingEntries(address, {}).port, '1');
 });
 
-test("that of an earlier cluster of this name is taken over, and somebody else's is left alone", async () => {
+test('the Secret of an earlier cluster of this name is adopted, and an unrelated one is left alone', async () => {
   const kube = createMemoryKube();
   const { labels, ownerReferences } = metadata(rules, { ...cluster, uid: 'before' }, name);
   const secret = { apiVersion: 'v1', kind: 'Secret', data: dataOf({ host: 'old', more: 'x' }) };
@@ -104,7 +104,7 @@ test("that of an earlier cluster of this name is taken over, and somebody else's
   assert.equal(entriesOf(await secretOf(kube))['host'], 'old');
 });
 
-test('it is noted when applications were last told to come to another port', async () => {
+test('the time of the last port change is recorded', async () => {
   const kube = createMemoryKube();
   const changedAtMs = async () => (await readBinding(ofPrimary, contextOf(kube)))?.portChangedAtMs;
   const applied = (nowMs: number, change = {}) => {
@@ -122,7 +122,7 @@ test('it is noted when applications were last told to come to another port', asy
   assert.equal(await changedAtMs(), 3000);
 });
 
-test('an application comes with TLS where members want it, and knows whom to trust', async () => {
+test('with TLS, the binding Secret has a TLS URI and the CA', async () => {
   const kube = createMemoryKube();
   kube.put(resourceTypes.secret, {
     apiVersion: 'v1',

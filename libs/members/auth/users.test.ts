@@ -15,7 +15,7 @@ function refusals(asked: object): string[] {
   return (error?.issues ?? []).map(({ path, message }) => `${path.join('.')}: ${message}`);
 }
 
-test('users and databases that cannot be are refused, each with its place', () => {
+test('invalid users and databases are rejected with their paths', () => {
   assert.deepEqual(refusals({ users: [reports], databases: [{ name: 'sales', owner: 'reports' }] }), []);
   assert.deepEqual(refusals({ users: [reports, { ...reports, name: 'app' }, reports] }), [
     'users.1.name: app is there already: choose another name',
@@ -34,7 +34,7 @@ test('users and databases that cannot be are refused, each with its place', () =
 const worldOf = (template: object, versions: Record<string, string | null>) =>
   ({ template, facts: { users: { ok: true, value: versions } } }) as unknown as World;
 
-test('a database is told of what has changed, and of nothing else', () => {
+test('only changes are applied to the database', () => {
   const asked = { users: [reports], databases: [{ name: 'sales', owner: 'reports' }] };
   const made = accessChange(worldOf(asked, { reports: 'one' }), noAccess);
   assert.equal(made?.why, 'user reports gets its password; database sales belongs to reports');
@@ -46,7 +46,7 @@ test('a database is told of what has changed, and of nothing else', () => {
   assert.deepEqual(accessChange(worldOf({}, {}), present)?.ended, ['reports']);
 });
 
-test('a user without a password is not made, nor is its database', () => {
+test('a user without a password is not created, nor is its database', () => {
   const asked = { users: [reports], databases: [{ name: 'sales', owner: 'reports' }] };
   assert.equal(accessChange(worldOf(asked, { reports: null }), noAccess), undefined);
 });

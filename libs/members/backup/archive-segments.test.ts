@@ -28,25 +28,25 @@ const pieces = piecesIn(names.toReversed());
 const times = (found: LogPiece[]) =>
   found.map(({ untilMs }) => new Date(untilMs).toISOString().slice(11, 16));
 
-test('all that has to be known of a piece is in its name; other objects are none', () => {
+test('a segment is fully described by its name, and other objects are ignored', () => {
   assert.deepEqual(pieces.map(pieceName), names);
   assert.deepEqual(piecesIn(['shop/ns/orders/c/20261224T080000-abcd-1/manifest.json']), []);
 });
 
-test('a backup is brought to a moment by all that was written since the file of its beginning', () => {
+test("PITR needs all segments from the backup's first log file on", () => {
   const backup = { takenAt: at('08:25:00'), endedAt: at('08:26:00'), logFile: 'b' };
   assert.deepEqual(times(piecesUntil(Date.parse(at('08:29:59')), backup, pieces)), ['08:30']);
   assert.deepEqual(times(piecesUntil(Date.parse(at('08:30:01')), backup, pieces)), ['08:30', '08:40']);
 });
 
-test('a backup leads to no moment before its end', () => {
+test('PITR cannot target a time before the end of the backup', () => {
   const backup = { takenAt: at('08:05:00'), endedAt: at('08:15:00'), logFile: 'a' };
   const until = (time: string) => piecesUntil(Date.parse(at(time)), backup, pieces);
   assert.deepEqual(times(until('08:15:00')), ['08:10', '08:20']);
   assert.throws(() => until('08:14:59'), /the backup ended later: 2026-12-24T08:15:00/);
 });
 
-test('of a file that some of was kept twice, the beginning is needed, too', () => {
+test('a partly re-archived file also needs its beginning', () => {
   const piece = pieces[0];
   assert.ok(piece);
   const twice = ['a', 'b', 'a'].map((file, index) => ({ ...piece, file, number: index + 1 }));
@@ -57,7 +57,7 @@ test('of a file that some of was kept twice, the beginning is needed, too', () =
   );
 });
 
-test('where something is missing, it leads no further, and says until when', () => {
+test('a gap ends the PITR range, and the error says where', () => {
   const backup = { takenAt: at('08:05:00'), endedAt: at('08:06:00'), logFile: 'a' };
   const until = (time: string, among: LogPiece[]) => () => piecesUntil(Date.parse(at(time)), backup, among);
   assert.throws(until('09:15:00', pieces), /all is kept until 2026-12-24T08:40:00/);
@@ -67,7 +67,7 @@ test('where something is missing, it leads no further, and says until when', () 
   assert.deepEqual(piecesSince({ takenAt: at('08:05:00') }, pieces), [], 'it was made without a log');
 });
 
-test('with the oldest backup goes what only those before it needed', () => {
+test('pruning removes only the segments that no retained backup needs', () => {
   const before = (takenAt: string, logFile: string) =>
     times(piecesBefore({ takenAt: at(takenAt), logFile }, pieces));
   assert.deepEqual(before('08:35:00', 'b'), ['08:10', '08:20']);

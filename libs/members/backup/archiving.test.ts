@@ -34,7 +34,7 @@ const [, madeFor] = /"quorate.io\/made-for":"(\w+)"/.exec(JSON.stringify(logStep
 const pod = { name: 'orders-log', uid: 'p', ownerUid: 'c', deleting: false, phase: 'Running' };
 const present = { ...pod, madeFor };
 
-test('a pod keeps what is written: of this cluster, as it is asked for now, and of no other life', () => {
+test("the archiver pod matches the cluster's current spec and incarnation", () => {
   assert.deepEqual(stepsIn(world(null)), ['createPod']);
   assert.deepEqual(stepsIn(world(present)), []);
   assert.deepEqual(stepsIn(world({ ...present, phase: 'Failed' })), ['deletePod']);
@@ -51,7 +51,7 @@ test('a pod keeps what is written: of this cluster, as it is asked for now, and 
   assert.deepEqual(stepsIn(world({ ...present, ownerUid: 'another' })), []);
 });
 
-test('the cluster says to which moments one can go back', () => {
+test('the status reports the PITR range', () => {
   const says = (...given: Parameters<typeof world>) => {
     const [condition] = continuouslyKept(world(...given));
     return `${condition?.status} ${condition?.reason}: ${condition?.message}`;

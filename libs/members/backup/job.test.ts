@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { shareOf } from './job.ts';
 
-test('however many members there are, each file of a backup goes to one of them, and none gets many more than another', () => {
+test('backup files are distributed evenly over any number of members', () => {
   const counts = fc.tuple(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 40 }));
   fc.assert(
     fc.property(counts, ([files, members]) => {

@@ -30,7 +30,7 @@ function world(
 const asked = (given: World): unknown[] =>
   (withBackup(given, nothing).steps ?? []).map(({ step, subject }) => [step, subject]);
 
-test('a backup is asked for when it is due, in its time zone, and noted', () => {
+test('a backup is requested when it is due in its time zone, and that is recorded', () => {
   assert.deepEqual(asked(world('11T01:59:59')), []);
   const due = withBackup(world('11T02:00:00'), nothing);
   assert.deepEqual(
@@ -41,22 +41,22 @@ test('a backup is asked for when it is due, in its time zone, and noted', () => 
   assert.deepEqual(asked(world('11T05:00:00', { backedUpAtMs: at('11T02:00:00') })), []);
 });
 
-test('of several that were missed, the last is made up for', () => {
+test('after several missed backups, only the last is run', () => {
   const steps = asked(world('14T12:00:00', { backedUpAtMs: at('11T02:00:00') }));
   assert.deepEqual(steps[0], ['createRequest', 'orders-20261214-020000']);
 });
 
-test('nothing is asked for before the cluster has formed', () => {
+test('no backup is requested before the bootstrap', () => {
   assert.deepEqual(asked(world('11T05:00:00', { formed: false })), []);
 });
 
-test('a cluster that is down is not backed up again and again, but once when a member is ready', () => {
+test('an unavailable cluster gets one backup when a member is ready again', () => {
   const down = { ...world('14T12:00:00'), pods: [{ ready: false }] } as World;
   assert.deepEqual(asked(down), []);
   assert.deepEqual(asked(world('14T12:00:00'))[0], ['createRequest', 'orders-20261214-020000']);
 });
 
-test('a late backup does not wait until all else is done, which may fail in every pass, nor holds that up', () => {
+test('a late backup neither waits for other steps nor blocks them', () => {
   const grows = { step: 'growClaim', why: '', args: {} };
   const busy = { message: 'busy', steps: [grows] };
   assert.equal(withBackup(world('11T02:05:00'), busy), busy);
@@ -70,12 +70,12 @@ test('a late backup does not wait until all else is done, which may fail in ever
   );
 });
 
-test('what a clock has noted that was a year ahead is not waited for', () => {
+test('a timestamp from a clock that was a year ahead does not delay backups', () => {
   const ahead = world('11T05:00:00', { backedUpAtMs: at('11T02:00:00') + 365 * 24 * 3_600_000 });
   assert.deepEqual(asked(ahead)[0], ['createRequest', 'orders-20261211-020000']);
 });
 
-test('where its log begins anew, a backup is due at once, and once alone until the next of the schedule', () => {
+test('a gap in the archive triggers one extra backup until the next scheduled one', () => {
   const kept = (backedUpAtMs: number, endedAt = '11T11:30:00', more = {}) => {
     const given = world('11T12:00:00', { backedUpAtMs });
     const lastBackup = { name: 'b', at: `2026-12-${endedAt}Z`, isComplete: true, message: '' };
@@ -97,7 +97,7 @@ test('where its log begins anew, a backup is due at once, and once alone until t
   assert.deepEqual(kept(at('10T02:00:00')), [['orders-20261211-110005', false]]);
 });
 
-test('a cluster at rest knows when it is time for the next', () => {
+test('an idle cluster is requeued for its next backup', () => {
   assert.equal(nextBackupMs(world('11T02:00:00')), at('12T02:00:00'));
 });
 
@@ -108,7 +108,7 @@ test('a cluster that has had no backup yet says so', () => {
   );
 });
 
-test('where none has ended when the next is due, the last good one does not count any more', () => {
+test('a backup that is a whole period overdue makes the condition False', () => {
   const lastBackup = { name: 'b', at: '2026-12-12T02:01:00Z', isComplete: true, message: '1 KiB' };
   const saidAt = (now: string) => {
     const given = world(now);
@@ -117,7 +117,7 @@ test('where none has ended when the next is due, the last good one does not coun
   assert.deepEqual([saidAt('13T02:00:00'), saidAt('14T02:00:00')], [['Complete'], ['Overdue']]);
 });
 
-test('where one fails, the last that was complete is still told', () => {
+test('after a failure, the status still names the last complete backup', () => {
   const ended = (day: number, isComplete: boolean): Outcome => {
     const message = isComplete ? '1 KiB' : 'no bucket';
     return { name: `b${day}`, at: `2026-12-${day}T02:01:00Z`, isComplete, message };
@@ -141,7 +141,7 @@ test('a schedule that cannot be read, or never comes, is refused', () => {
   assert.ok(!schemaSays('@daily', 'Mars/Base'));
 });
 
-test('a weekly drill is asked for a week after the last, and no sooner', () => {
+test('a weekly drill runs a week after the last, and no sooner', () => {
   const drilled = (now: string): World => {
     const given = world(now, { backedUpAtMs: at(now) });
     const last = { name: 'b', at: '2026-12-11T12:00:00Z', isComplete: true, message: '' };

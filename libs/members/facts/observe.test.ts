@@ -39,7 +39,7 @@ const relabelled =
     return { ...object, metadata: { ...metadata, labels: { ...metadata.labels, [label]: 'another' } } };
   };
 
-test('pods and claims whose labels were changed are found by their names, and by whom they belong to', async () => {
+test('pods and PVCs with changed labels are found by name and owner', async () => {
   const isPod = ({ kind, metadata }: KubeObject) => kind === 'Pod' && metadata.name === 'example-2';
   const isClaim = ({ kind, metadata }: KubeObject) => kind !== 'Pod' && metadata.name === 'example-2';
   for (const label of [labels.managedBy, labels.cluster, labels.engine]) {
@@ -58,7 +58,7 @@ test('pods and claims whose labels were changed are found by their names, and by
   }
 });
 
-test('before anything is noted, the pods of the operator are looked for whose API this is; ours are none of them', async () => {
+test("before the bootstrap, pods of the API's original operator are detected, and Quorate's are not mistaken for them", async () => {
   const kube = createMemoryKube();
   const former = { db_cluster: 'example' };
   const both = { ...former, [labels.managedBy]: labels.managedByValue };
@@ -80,7 +80,7 @@ test('before anything is noted, the pods of the operator are looked for whose AP
   assert.deepEqual(formerPods, { ok: true, value: ['theirs'] });
 });
 
-test("somebody else's pod of a member's name is not taken for one that lost its labels", async () => {
+test("an unrelated pod with a member's name is not adopted", async () => {
   const { pods } = await observed((object) => {
     const { kind, metadata } = object;
     const isForeign = kind === 'Pod' && metadata.name === 'example-2';

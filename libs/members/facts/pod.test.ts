@@ -25,7 +25,7 @@ const waiting = (reason: string, message?: string, lastState: object = {}, resta
   containerStatuses: [{ name: 'db', restartCount, state: { waiting: { reason, message } }, lastState }],
 });
 
-test('a pod that no node takes', () => {
+test('an unschedulable pod', () => {
   const message = "0/1 nodes are available: 1 node(s) didn't match node selector.";
   const condition = {
     type: 'PodScheduled',
@@ -47,7 +47,7 @@ test('a pod that no node takes', () => {
   assert.equal(hindrance?.lacksVolume, true);
 });
 
-test('a pod that runs well, and that its node does not give the resources that it is to have', () => {
+test('a healthy pod whose node cannot resize it', () => {
   const message = "Node didn't have enough capacity: cpu, requested: 64000, capacity: 2000";
   const pending = { type: 'PodResizePending', status: 'True', reason: 'Infeasible', message };
   const conditions = [
@@ -75,7 +75,7 @@ test('an image that cannot be pulled', () => {
 
 const terminated = { terminated: { exitCode: 2, message: 'first\nunknown flag: --nonesuch\n' } };
 
-test('a container that ended for want of room, whatever it said after that', () => {
+test('a container that exited on a full disk, whatever it logged afterwards', () => {
   const message = 'FATAL: could not write to file "log": No space left on device\nLOG: shut down\n';
   const full = { terminated: { exitCode: 1, message } };
   const { trouble, hindrance } = podFact(pod(waiting('CrashLoopBackOff', 'back-off 10s', full, 3)));
@@ -83,7 +83,7 @@ test('a container that ended for want of room, whatever it said after that', () 
   assert.equal(hindrance?.lacksRoom, true);
 });
 
-test('the last words of Java are those before its stack trace', () => {
+test('a Java termination message is the line before the stack trace', () => {
   const message = 'ERROR fatal\nCaused by: java.io.IOException: locked\n\tat a.B.c(B.java:1)\n\t... 3 more\n';
   const ended = { terminated: { exitCode: 1, message } };
   const { trouble } = podFact(pod(waiting('CrashLoopBackOff', 'back-off 10s', ended, 3)));
@@ -107,7 +107,7 @@ test('a container that crashes over and over, while it waits and while it runs a
   assert.deepEqual([well.ready, well.hindrance], [true, null]);
 });
 
-test('only who was ready is told to be ready no more', () => {
+test('only a pod that was ready counts as having become unready', () => {
   const seen = (startedAt: string, ready: object = notReady) => {
     const running = { name: 'db', state: { running: { startedAt } } };
     return podFact(pod({ conditions: [ready], containerStatuses: [running] })).unreadySinceMs;
@@ -118,13 +118,13 @@ test('only who was ready is told to be ready no more', () => {
   assert.equal(seen(after), undefined, 'it has not been ready since it began');
 });
 
-test('a container that is just beginning is not hindered, one that cannot be made is', () => {
+test('a starting container has no problem, but one that cannot be created has', () => {
   assert.equal(podFact(pod(waiting('ContainerCreating'))).hindrance, null);
   const fact = podFact(pod(waiting('CreateContainerConfigError', 'secret "s" not found')));
   assert.equal(fact.hindrance?.words, 'CreateContainerConfigError: secret "s" not found');
 });
 
-test('a pod that the kubelet evicted has ended for good', () => {
+test('a pod that the kubelet evicted has terminated', () => {
   const message = 'The node was low on resource: memory.';
   const fact = podFact(pod({ phase: 'Failed', reason: 'Evicted', message }));
   assert.deepEqual(
@@ -133,12 +133,12 @@ test('a pod that the kubelet evicted has ended for good', () => {
   );
 });
 
-test('a pod that is being deleted tells by when it should have ended', () => {
+test('a terminating pod reports its deadline', () => {
   const fact = podFact(pod({ phase: 'Running' }, {}, { deletionTimestamp: since }));
   assert.deepEqual([fact.deleting, fact.endsByMs], [true, atMs]);
 });
 
-test('containers that others put into a pod say nothing about the member, whatever their place in the lists', () => {
+test('injected sidecars are ignored, at any position', () => {
   const agent = {
     name: 'agent',
     state: { waiting: { reason: 'ImagePullBackOff', message: 'no such agent' } },
@@ -162,7 +162,7 @@ test('containers that others put into a pod say nothing about the member, whatev
   );
 });
 
-test('the image is that which was asked for, also where admission has put that of a mirror in its place', () => {
+test('the requested image is reported, even if admission rewrote it to a mirror', () => {
   const annotations = { 'quorate.io/image': 'example/db:1.0.0' };
   const containers = [{ name: 'db', image: 'mirror.example/db@sha256:0' }];
   assert.equal(podFact(pod({}, { containers }, { annotations })).image, 'example/db:1.0.0');
@@ -181,7 +181,7 @@ test('a container that ended because its image was changed has not failed, and t
   assert.equal(failing({ state: running, lastState: end('containerd://new') }), 'ContainerFailing');
 });
 
-test('a member waits for what runs before it, and for no more than that', () => {
+test('a member waits for its init containers, and no longer', () => {
   const begins = { terminated: { exitCode: 0 } };
   const failed = { terminated: { exitCode: 1, message: 'a backup is not as it was kept' } };
   const status = (fetch: object) => ({

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { cluster, rules } from '../testing/rules.ts';
 import { memberPod } from './pod.ts';
 
-test('what a probe leaves behind is seen to where it runs commands, and nowhere else', () => {
+test('only pods with exec probes share their process namespace', () => {
   const spec = { version: '1.0.0', pod: {} };
   const sharesWith = (readinessProbe: object) => {
     const template = rules.template(spec);
@@ -22,7 +22,7 @@ test('what a probe leaves behind is seen to where it runs commands, and nowhere 
   assert.equal(sharesWith({ tcpSocket: { port: 1234 } }), undefined);
 });
 
-test('what makes data of a backup may take as much as the member', () => {
+test("the restore container gets the member's resources", () => {
   const resources = { limits: { memory: '4Gi' } };
   const spec = { version: '1.0.0', pod: { resources } };
   const restoring = { ...rules, process: () => ({ dataFolder: '/data', restore: ['load'] }) };

@@ -39,19 +39,19 @@ function beginning(claims: number[] = []): World {
   return worldOf(rules, spec, facts, resource, 0);
 }
 
-test('while the first of three members begins, none is said to be ready', () => {
+test('no member is reported ready while the first is starting', () => {
   const decided = waiting.decide(beginning());
   assert.equal(decided?.message, '0 of 3 members are ready; waiting for example-1');
 });
 
-test('a member that begins waits until all before it are ready; one that has its data does not', () => {
+test('a new member waits for all lower ordinals, but one with data does not', () => {
   const startedBeside = (claims: number[]) =>
     starting.decide(beginning(claims))?.steps?.map(({ step, subject }) => `${step} ${subject}`);
   assert.equal(startedBeside([1]), undefined);
   assert.deepEqual(startedBeside([1, 3]), ['createPod example-3']);
 });
 
-test('a member whose last change has not reached it yet is not changed again: that might be taken for its end', () => {
+test('a member with a pending change is not changed again', () => {
   const world = beginning();
   const changed = (containerId: string) => {
     const pods = world.pods.map((pod) => ({ ...pod, version: '2.0.0', changedFrom: 'first', containerId }));
@@ -61,7 +61,7 @@ test('a member whose last change has not reached it yet is not changed again: th
   assert.deepEqual(changed('second'), ['setImage']);
 });
 
-test('a member that tries a new version is made again for other changes when that is proven, or cannot start', () => {
+test('a member on an unproven version is recreated only once that is proven, or fails to start', () => {
   const world = { ...beginning([1]), wantedVersion: '2.0.0' };
   const changed = (proven: string, hindrance: PodFact['hindrance'] = null) => {
     const pods = world.pods.map((pod) => ({ ...pod, version: '2.0.0', hindrance }));
@@ -74,7 +74,7 @@ test('a member that tries a new version is made again for other changes when tha
   assert.deepEqual(changed('1.0.0', failing), ['deletePod']);
 });
 
-test('a member whose claim is being deleted is not made again: its data would go with its pod', () => {
+test('a pod whose PVC is being deleted is not recreated', () => {
   const world = beginning([1]);
   const pods = world.pods.map((pod) => ({ ...pod, ready: true }));
   const claims = world.claims.map((claim) => ({ ...claim, deleting: true }));
@@ -84,7 +84,7 @@ test('a member whose claim is being deleted is not made again: its data would go
   assert.match(decided?.blocked?.evidence ?? '', /labels changed, and the claim example-1 is being deleted/);
 });
 
-test('a member that wants its backup again is made again without it, if the cluster has formed and its data has a claim', () => {
+test('a pod that would restore again is recreated without the restore, if the cluster is bootstrapped and has PVCs', () => {
   const decidedFor = (formed: boolean, claims: number[]) => {
     const world = beginning(claims);
     const hindrance = { reason: 'ContainerFailing' as const, words: '', sinceMs: 0, runsSinceMs: null };

@@ -4,7 +4,7 @@ import { cluster, rules } from '../testing/rules.ts';
 import type { World } from '../world.ts';
 import { replacing } from './restore-in-place.ts';
 
-test('where only the pod is left that keeps the log, its node may be lost: what to do is said', () => {
+test('if only the archiver pod is left, the message says how to force its deletion', () => {
   const pod = { name: 'orders-log', uid: 'p', ownerUid: cluster.uid, deleting: true };
   const world = {
     rules,

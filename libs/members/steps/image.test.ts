@@ -30,7 +30,7 @@ const run = (kube: MemoryKube, args: SetImage) =>
     signal: new AbortController().signal,
   });
 
-test('image and version change in place, and the container that is to end is noted', async () => {
+test('image and version change in place, and the old container is recorded', async () => {
   const kube = createMemoryKube();
   const uid = put(kube);
   assert.equal((await run(kube, wanted(uid))).outcome, 'done');
@@ -50,7 +50,7 @@ test('image and version change in place, and the container that is to end is not
   assert.equal((await run(kube, wanted(uid))).outcome, 'nothing');
 });
 
-test('only the very pod that was seen is changed, and none that is going', async () => {
+test('only the observed pod is changed, and not if it is terminating', async () => {
   const kube = createMemoryKube();
   const seen = put(kube);
   put(kube);
@@ -60,7 +60,7 @@ test('only the very pod that was seen is changed, and none that is going', async
   assert.deepEqual(kube.writes, []);
 });
 
-test('what had not run when it was seen is left alone once anything of it has changed', async () => {
+test('a pod that had not run is left alone if it has changed since', async () => {
   const kube = createMemoryKube();
   const uid = put(kube);
   const outcome = await run(kube, { ...wanted(uid), resourceVersion: 'of before' });
@@ -70,7 +70,7 @@ test('what had not run when it was seen is left alone once anything of it has ch
   assert.equal((await run(kube, { ...wanted(uid), resourceVersion })).outcome, 'done');
 });
 
-test('an image that admission has replaced by that of a mirror is not asked for over and over', async () => {
+test('an image that admission rewrote to a mirror is not set repeatedly', async () => {
   const kube = createMemoryKube();
   const uid = put(kube, {
     annotations: {

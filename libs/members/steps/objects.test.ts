@@ -26,13 +26,13 @@ const foreign = <Thing extends { metadata: object }>(object: Thing): Thing => ({
   metadata: { ...object.metadata, labels: {}, ownerReferences: [] },
 });
 
-test('a service is made, and one of this cluster is mended', async () => {
+test("a Service is created, and the cluster's own is repaired", async () => {
   const kube = createMemoryKube();
   assert.equal((await applyObject({ type: 'service', object: service }, contextOf(kube))).outcome, 'done');
   assert.equal((await applyObject({ type: 'service', object: service }, contextOf(kube))).outcome, 'done');
 });
 
-test("somebody else's service of that name is left alone, because clients of theirs use it", async () => {
+test('an unrelated Service of that name is left alone', async () => {
   const kube = createMemoryKube();
   kube.put(resourceTypes.service, foreign(service));
   await assert.rejects(applyObject({ type: 'service', object: service }, contextOf(kube)), (error) =>
@@ -41,7 +41,7 @@ test("somebody else's service of that name is left alone, because clients of the
   assert.deepEqual(kube.writes, []);
 });
 
-test('a pod that this cluster has already is as good as a new one', async () => {
+test('creating an existing pod of this cluster succeeds', async () => {
   const kube = createMemoryKube();
   kube.put(resourceTypes.pod, pod);
   assert.equal((await createObject({ type: 'pod', object: pod }, contextOf(kube))).outcome, 'nothing');
@@ -56,13 +56,13 @@ test('a pod that is still being deleted is waited for', async () => {
   assert.equal((await createObject({ type: 'pod', object: pod }, contextOf(kube))).outcome, 'moved');
 });
 
-test("somebody else's pod of that name is an error that names it, because waiting would not help", async () => {
+test('an unrelated pod of that name is an error that names it', async () => {
   const kube = createMemoryKube();
   kube.put(resourceTypes.pod, foreign(pod));
   await assert.rejects(createObject({ type: 'pod', object: pod }, contextOf(kube)), /example-1/);
 });
 
-test('labels are put on the very object that was seen, beside the ones it has', async () => {
+test('labels are added only to the observed object', async () => {
   const kube = createMemoryKube();
   const seen = kube.put(resourceTypes.pod, { ...pod, metadata: { ...pod.metadata, labels: { own: 'a' } } });
   const args = { type: 'pod' as const, name: 'example-1', labels: { 'quorate.io/cluster': 'example' } };
@@ -72,7 +72,7 @@ test('labels are put on the very object that was seen, beside the ones it has', 
   assert.deepEqual(metadata.labels, { own: 'a', 'quorate.io/cluster': 'example' });
 });
 
-test('only the very object that was seen is deleted', async () => {
+test('only the observed object is deleted', async () => {
   const kube = createMemoryKube();
   const seen = kube.put(resourceTypes.pod, pod).metadata.uid ?? '';
   const successor = kube.put(resourceTypes.pod, pod).metadata.uid ?? '';
@@ -82,7 +82,7 @@ test('only the very object that was seen is deleted', async () => {
   assert.equal((await deleteObject({ ...args, uid: successor }, contextOf(kube))).outcome, 'nothing');
 });
 
-test('the notes are written to the resource as it was read, and to no other', async () => {
+test('state is written only to the resource version that was read', async () => {
   const kube = createMemoryKube();
   const type = resourceTypeOf(rules.resource);
   const resource = { apiVersion: 'test.quorate.io/v1', kind: type.kind };
@@ -98,7 +98,7 @@ test('the notes are written to the resource as it was read, and to no other', as
   assert.equal((await recordNotes(rules.resource)(args, contextOf(kube))).outcome, 'moved');
 });
 
-test('the notes are written although a status has come since, and not when anything else has', async () => {
+test('state is written after a status update, but not after any other change', async () => {
   const kube = createMemoryKube();
   const type = resourceTypeOf(rules.resource);
   const seen = kube.put(type, {

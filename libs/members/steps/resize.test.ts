@@ -37,14 +37,14 @@ async function resized(canResize: boolean) {
   return { outcome, pod, fact: podFact(rules, pod) };
 }
 
-test('a running member gets other resources, and its neighbours in the pod stay as they are', async () => {
+test('a member is resized in place, and its sidecars are unchanged', async () => {
   const { outcome, pod, fact } = await resized(true);
   const containers = [{ name: 'sidecar' }, { name: rules.name, image: 'a', resources }];
   assert.deepEqual([outcome, pod['spec']], ['done', { containers }]);
   assert.deepEqual([fact.madeFor, fact.hasFixedSize], ['for', undefined]);
 });
 
-test('where Kubernetes refuses that, it is noted on the pod, which runs on', async () => {
+test('a rejected resize is recorded on the pod, which keeps running', async () => {
   const { outcome, fact } = await resized(false);
   assert.deepEqual([outcome, fact.madeFor, fact.hasFixedSize], ['done', null, true]);
 });

@@ -28,7 +28,7 @@ function claimed() {
   return { kube, seen, facts, act };
 }
 
-test('a claim that is there says for how long it stays as soon as the spec says something else', async () => {
+test("a PVC's retention annotation follows the spec", async () => {
   const { seen, facts, act } = claimed();
   const resource = resourceFact(rules, { apiVersion: 'x/v1', kind: 'Database', metadata: cluster });
   const nothing = { ok: true as const, value: [] };
@@ -44,7 +44,7 @@ test('a claim that is there says for how long it stays as soon as the spec says 
   assert.deepEqual(stepsNow(), []);
 });
 
-test("a claim that is put aside is nobody's, stays until its time, and then goes", async () => {
+test('a retained PVC has no owner, and is deleted when it expires', async () => {
   const { kube, seen, facts, act } = claimed();
   const untilMs = Date.parse('2026-12-24T18:00:00Z');
   const [claim] = seen();

@@ -22,7 +22,7 @@ function worldWith(said: ObjectMeta) {
   return { kube, secret, read: secretReader(rules, { key, kube, resource, signal }) };
 }
 
-test('a Secret is read whoever has made it', async () => {
+test('a Secret is read regardless of its creator', async () => {
   const owner = {
     apiVersion: 'external-secrets.io/v1',
     kind: 'ExternalSecret',
@@ -37,7 +37,7 @@ test('a Secret is read whoever has made it', async () => {
   assert.equal((await worldWith(given).read('given'))?.['tls.crt'], 'a');
 });
 
-test('that of a deleted cluster of this name counts as gone, and a certificate waits until it is', async () => {
+test('the Secret of a deleted cluster counts as missing, and a new certificate waits for its deletion', async () => {
   const of = (name: string) => metadata(rules, cluster, name);
   const { kube, secret, read } = worldWith(metadata(rules, { ...cluster, uid: 'before' }, 'example-ca'));
   assert.equal(await read('example-ca'), undefined);
@@ -55,7 +55,7 @@ test('that of a deleted cluster of this name counts as gone, and a certificate w
   assert.equal((await issue()).outcome, 'done');
 });
 
-test('where there is no cert-manager, that is known; and what an issuer says of a request it cannot fulfil', async () => {
+test("a missing cert-manager and an issuer's error are reported", async () => {
   const kube = createMemoryKube();
   const metadata = { ...cluster, annotations: { [issuerAnnotation]: '{"name":"ours"}' } };
   const resource: KubeObject = { apiVersion: 'v1', kind: 'Database', metadata };

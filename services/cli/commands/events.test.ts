@@ -37,12 +37,12 @@ const snapshot = (name: string) =>
   join(import.meta.dirname, `../../../libs/inspect/timeline/testing/pod-replaced.${name}.txt`);
 
 /** The snapshots are made anew by `npx node --test --test-update-snapshots`; then read what changed. */
-test('the story of a recording reads as it did, without a server, a colour or a width', async (context) => {
+test('the timeline of a recording matches its snapshot, offline', async (context) => {
   context.assert.fileSnapshot(await printed('events'), snapshot('facts'), asIs);
   context.assert.fileSnapshot(await printed('events', '-v'), snapshot('events'), asIs);
 });
 
-test('why a pod is there reads as it did', async (context) => {
+test('`why` matches its snapshots', async (context) => {
   context.assert.fileSnapshot(await printed('why', 'pod/db-4'), snapshot('why-pod'), asIs);
   context.assert.fileSnapshot(
     await printed('why', 'condition/Recovering', 'db'),
@@ -56,7 +56,7 @@ function tell(records: readonly RecordingEntry[]): StoryEntry[] {
   return inOrder(records).flatMap(storyOf);
 }
 
-test('every event and pass is told once, each pass after what woke it, whichever stream is read first', () => {
+test('every event and reconcile appears once, each reconcile after its triggers, in any read order', () => {
   // Each stream is read in its own order, and any of them first.
   const told = tell(entries.toSorted((a, b) => Number('event' in a) - Number('event' in b)));
   assert.deepEqual(told, tell(entries));
@@ -72,7 +72,7 @@ test('every event and pass is told once, each pass after what woke it, whichever
   }
 });
 
-test('passes in a row that found the same are one line, and a gap in the numbers of a worker is told', () => {
+test('repeated reconciles are one line, and lost records are reported', () => {
   const found = entries.flatMap((entry) => ('decision' in entry ? [entry.decision] : [])).at(-1);
   assert.ok(found);
   const pass = (hour: number, sequence: number, change: Partial<Decision> = {}): RecordingEntry => ({
@@ -90,7 +90,9 @@ test('passes in a row that found the same are one line, and a gap in the numbers
   assert.deepEqual(sameLines(repeated, plain), [
     '11:00:00.000  3 more reconciles until 13:00:00.000, nothing changed',
   ]);
-  assert.deepEqual(sameLines(repeated.slice(0, 1), plain), ['11:00:00.000  one more reconcile, nothing changed']);
+  assert.deepEqual(sameLines(repeated.slice(0, 1), plain), [
+    '11:00:00.000  one more reconcile, nothing changed',
+  ]);
   assert.match(passes.flatMap((entry) => entryLines(entry, plain)).join('\n'), /missing +2 of the records/);
 });
 
@@ -102,7 +104,7 @@ test('with --json every line is an entry', async () => {
   );
 });
 
-test('a story that is longer than a pipe holds is told to its end, however late it is read', async () => {
+test('a timeline longer than the pipe buffer is printed in full', async () => {
   const message = 'a long word '.repeat(5000);
   const long = entries.map((entry) => {
     if (!('decision' in entry) || !entry.decision.plan) return entry;

@@ -43,7 +43,7 @@ const waysWith = (engine: string) => {
   });
 };
 
-test('members that run and complete backups of this very cluster are ways out, the newest first', () => {
+test("running members and the cluster's complete backups are recovery options, newest first", () => {
   const ways = waysWith('etcd');
   assert.deepEqual(
     ways.map((way) => [way.with, ...way.requests.map(({ kind }) => kind)]),
@@ -56,13 +56,13 @@ test('members that run and complete backups of this very cluster are ways out, t
   assert.match(ways[1]?.loses ?? '', /30 minutes ago/);
 });
 
-test('a cluster that serves has nothing to recover from', () => {
+test('an available cluster has nothing to recover from', () => {
   assert.equal(lossOf({ resource }), 'no quorum');
   const serves = { ...resource, status: { conditions: [{ type: 'Available', status: 'True' }] } };
   assert.equal(lossOf({ resource: serves }), undefined);
 });
 
-test('a cluster that can go on without what is lost offers that first, also while it serves the rest', () => {
+test('accepting the loss is offered first, also while the rest is available', () => {
   const engine = engineOf('redis');
   assert.ok(engine);
   const blocked = { rule: 'rule', evidence: 'a shard is gone', action: 'action', since: '', loss: 'a1,b2' };

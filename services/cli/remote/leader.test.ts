@@ -10,7 +10,7 @@ const warningAfter = (seconds: number, holder: string) =>
     Date.parse(renewTime) + seconds * 1000,
   ) ?? '';
 
-test('a person is told when no Quorate runs, and when the standby does', () => {
+test('the CLI warns if no Quorate runs, or if the standby does', () => {
   assert.equal(warningAfter(5, 'quorate-operator-0_a'), '');
   assert.match(warningAfter(5, 'quorate-standby-5d8-x_a'), /standby has taken over/);
   assert.match(

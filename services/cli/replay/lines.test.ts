@@ -29,7 +29,7 @@ function result(id: string, second: number, change: { version?: number } = {}): 
   return { decision, replayed: { outcome: 'equal' }, presentVersion: 3 };
 }
 
-test('a report tells what differs, by which version, and how many there are of each', () => {
+test('a report shows the differences, the versions and the counts', () => {
   const differences = [{ part: 'steps', recorded: 'addMember a-3', replayed: 'none' }];
   const results = [
     result('first-pass', 1),
@@ -49,7 +49,7 @@ test('a report tells what differs, by which version, and how many there are of e
   ]);
 });
 
-test('one pass is found by its id, the beginning of it, or a time, and shown whole', () => {
+test('a reconcile is found by ID, ID prefix or time, and shown in full', () => {
   const results = [result('abc-1', 1), result('abd-2', 3)];
   const idAt = (at: string) => findAt(results, at)?.decision.id;
   assert.deepEqual(

@@ -9,7 +9,7 @@ const { entries } = await readRecording(
   join(import.meta.dirname, '../../../libs/inspect/timeline/testing/pod-replaced.quorate'),
 );
 
-test('events come again in their order and pace, as events of ids of their own, marked and for the kube at hand', () => {
+test('redelivered events keep their order and pace, and get new IDs', () => {
   const again = redeliveriesOf(entries, 'other', 'run');
   const happened = entries.flatMap((entry) => ('event' in entry ? [entry.event.event] : []));
   assert.equal(again.length, happened.length);
@@ -27,7 +27,7 @@ test('events come again in their order and pace, as events of ids of their own, 
   assert.ok(again.every(({ event }) => parseEvent(JSON.stringify(event)).ok));
 });
 
-test('twice is not twice as much: what was delivered again is not what happened', () => {
+test('redeliveries are not redelivered', () => {
   const [first] = redeliveriesOf(entries, 'local', 'run');
   assert.ok(first);
   const subject = 'quorate.redelivered.local.etcd.default.db.pods.db-1';

@@ -11,7 +11,7 @@ async function answered(input: string): Promise<boolean> {
   return isAgreed;
 }
 
-test('only a clear yes is one', async () => {
+test('only an explicit yes confirms', async () => {
   for (const yes of ['y\n', 'Yes\n', ' y \n']) assert.equal(await answered(yes), true, yes);
   for (const no of ['\n', '', 'n\n', 'yesterday\n', 'no\ny\n']) assert.equal(await answered(no), false, no);
 });

@@ -119,7 +119,7 @@ test('what blocks a cluster is shown before what else goes on', () => {
   );
 });
 
-test('a backup has no members, and says how far it is', () => {
+test('a Backup has no members, and shows its progress', () => {
   const conditions = [{ type: 'Complete', status: 'False', reason: 'PodWaiting', message: '' }];
   const lines = clusterLines([viewCluster('backup', resource({ conditions }, {}), [])], plain);
   assert.deepEqual(lines, ['backup/default/a  PodWaiting']);
@@ -142,7 +142,7 @@ test('only what changed becomes a line', () => {
   assert.deepEqual(changeLines(after, none), ['etcd/default/a: gone']);
 });
 
-test('steps are told with their why; those that found nothing to do are not', () => {
+test('steps are shown with their reasons, except no-ops', () => {
   const step = { step: 'createPod', durationMs: 1 };
   const steps: Decision['steps'] = [
     { ...step, why: 'make the seeds', outcome: 'done' },
@@ -155,7 +155,7 @@ test('steps are told with their why; those that found nothing to do are not', ()
   ]);
 });
 
-test('a pass that could not look says why', () => {
+test('a reconcile that could not observe shows why', () => {
   const error = { code: 'KUBE_UNREACHABLE', message: 'the Kubernetes API did not answer', retryable: true };
   assert.deepEqual(stepLines(decision({ error }), plain), [
     '✘ etcd/default/a: the Kubernetes API did not answer',

@@ -93,7 +93,7 @@ test('the version of kubectl is read from what it says', () => {
   assert.equal(parseVersion('undefined'), undefined);
 });
 
-test('what is given from outside needs no program here', () => {
+test('externally provided servers need no local program', () => {
   assert.deepEqual(programsNeeded({ kube: true, nats: true, redis: true }), ['kubectl']);
   assert.deepEqual(programsNeeded({ kube: true, nats: false, redis: true }), ['natsServer', 'kubectl']);
   assert.deepEqual(programsNeeded({ kube: false, nats: true, redis: true }), ['bwrap', 'kubectl']);

@@ -16,7 +16,7 @@ const sampleAt = (hours: number, cpuAsked: number, lacks: UsageSample['lacks'] =
 });
 const wanted = { fromMs: 0, toMs: 5 * hourMs, isHourly: true, nameOf: (name: string) => name };
 
-test('a sample counts until the next, and where that is missing, what still exists counts since it was made', async () => {
+test('a sample counts until the next, and gaps are estimated from existing objects', async () => {
   const samples = [
     sampleAt(-0.25, 2),
     sampleAt(0.5, 4),
@@ -42,7 +42,7 @@ test('a sample counts until the next, and where that is missing, what still exis
   );
 });
 
-test('a gap of one cluster is none of the others, and one that is made after a sample counts at once', async () => {
+test("one cluster's gap does not affect the others, and a new cluster counts immediately", async () => {
   const [kept, young] = ['app/shop/kept', 'app/shop/young'];
   const sample = sampleAt(0, 1, { claims: { why: 'no pod', keys: [kept] } });
   sample.clusters[kept] = amountsOf({ storageAsked: 2 ** 30 });

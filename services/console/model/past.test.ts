@@ -12,7 +12,7 @@ const { entries } = await readRecording(
 );
 const past = pastWith(emptyPast('etcd/default/db'), entries);
 
-test('records that come one by one, late and twice, are the same past', () => {
+test('late and duplicate records give the same history', () => {
   const grown = [...entries, ...entries].reduce(
     (before, entry) => pastWith(before, [entry]),
     emptyPast(past.key),
@@ -20,7 +20,7 @@ test('records that come one by one, late and twice, are the same past', () => {
   assert.deepEqual(grown.records.map(idOf), past.records.map(idOf));
 });
 
-test('each record by itself is told as in the whole story', () => {
+test('a single record is rendered as in the full timeline', () => {
   const tell = createTeller();
   for (const [moment, told] of inOrder(entries).flatMap(tell).entries()) {
     // What woke a pass is told by the chain.

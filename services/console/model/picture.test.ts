@@ -47,7 +47,7 @@ const databases: [name: string, spec: object][] = [
 ];
 
 for (const [name, spec] of databases) {
-  test(`${name}: at rest two members follow the one that leads, and one can be lost`, async () => {
+  test(`${name}: in steady state two members replicate from the leader, and one can be lost`, async () => {
     const engine = engineOf(name) ?? assert.fail(name);
     const facts = await factsAtRest(engine, spec);
     const [roles = {}, ties = {}] = [engine.roles?.(facts), engine.ties?.(facts)];
@@ -66,7 +66,7 @@ for (const [name, spec] of databases) {
   });
 }
 
-test('postgres: a replica follows whom it names, and is cut off while it does not hear that one, and behind by what that one says', () => {
+test('postgres: a replica shows its source, a broken link and its lag', () => {
   const behind = { over: 10, unit: 'seconds' };
   const said = (follows: string | null, isLinked: boolean) => ({
     ok: true,
@@ -86,7 +86,7 @@ test('postgres: a replica follows whom it names, and is cut off while it does no
   });
 });
 
-test('who needs a person most is first, and of two alike the one with fewer to spare', () => {
+test('clusters are sorted by urgency, then by fault tolerance', () => {
   const pictureWith = (serving: number, phase: string, holding: Record<string, string>) => {
     const conditions = Object.entries(holding).map(([type, status]) => ({ type, status }));
     const need = needOf({

@@ -7,7 +7,7 @@ import { problemsIn, suggestionsAfter } from './schema.ts';
 const { spec } = plannerOf('redis')?.resource ?? assert.fail();
 const kind = { spec, schema: structuralSchemaOf(spec) };
 
-test('what is wrong is told with its place, whatever is typed', () => {
+test('errors have a position, for any input', () => {
   const marked = (text: string) => problemsIn(text, kind).map(({ from, to }) => text.slice(from, to));
   assert.deepEqual(marked('spec:\n  shards: 3\n  config: {maxmemory: 2gb}\n'), []);
   assert.deepEqual(marked('spec:\n  shards: 2\n  storage:\n    size: 1Gi\n    constructor: 1\n'), [
@@ -18,14 +18,14 @@ test('what is wrong is told with its place, whatever is typed', () => {
     assert.equal(marked(text).length, 1, text);
 });
 
-test('a field that is missing is told at the name of what lacks it', () => {
+test('a missing field is reported at its parent', () => {
   const { spec } = plannerOf('etcd')?.resource ?? assert.fail();
   assert.deepEqual(problemsIn('spec:\n  paused: true\n', { spec, schema: structuralSchemaOf(spec) }), [
     { from: 0, to: 4, message: 'spec.size: is missing' },
   ]);
 });
 
-test('fields are offered by the place, and values by the field', () => {
+test('completion offers fields by position, and values by field', () => {
   const offered = (text: string) => suggestionsAfter(text, kind).map(({ label }) => label);
   assert.ok(offered('spec:\n  storage:\n    size: 1Gi\n  ').includes('shards'));
   assert.ok(offered('spec:\n  shards: 3\n  storage:\n    ').includes('size'));

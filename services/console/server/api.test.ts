@@ -19,7 +19,7 @@ function recordsOf(key: string, signal: AbortSignal) {
   return { lines: lines[Symbol.asyncIterator](), left: left.promise };
 }
 
-test('records are not kept without end for a reader that has stalled', async (t) => {
+test('the buffer for a stalled reader is bounded', async (t) => {
   const { lines, left } = recordsOf('etcd/default/db', t.signal);
   await lines.next();
   assert.ok((await left) <= 5001);
@@ -28,7 +28,7 @@ test('records are not kept without end for a reader that has stalled', async (t)
   }, /more slowly than they come/);
 });
 
-test('what is no cluster is not answered for', async (t) => {
+test('the API serves only database clusters', async (t) => {
   for (const engine of ['preset', 'upgrade', 'backup'])
     await assert.rejects(recordsOf(`${engine}/default/db`, t.signal).lines.next(), {
       code: 'CONSOLE_REFUSED',

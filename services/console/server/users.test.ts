@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { Right, WatchableKube } from '../../../libs/kube/client.ts';
 import { kubernetesUsers } from './users.ts';
 
-test('the questions of a user share their connections, and eight are under way at once', async () => {
+test("a user's access reviews share connections, with at most eight in flight", async () => {
   let [connected, running, most] = [0, 0, 0];
   const may = async ({ namespace }: Right) => {
     most = Math.max(most, ++running);
