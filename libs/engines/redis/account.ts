@@ -1,2 +1,2 @@
-/** Quorate's own ACL user. It has the passwords of `default`, and serves to restore that user when somebody has changed it. */
+/** Quorate's own ACL user. It shares the passwords of `default`, and restores that user after a manual change. */
 export const ownUser = 'quorate';

@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { refuseSettings } from '../../members/spec/fields.ts';
 
-/** `spec.config`: Redis' own settings. Pure. */
+/** Validates and renders `spec.config`. */
 
 type Settings = Record<string, unknown>;
 
-/** Of `yes` and `no`, YAML makes true and false. */
+/** YAML turns `yes` and `no` into booleans. */
 const settingValue = z.union([z.string().regex(/^[^"'\n\r]*$/), z.number(), z.boolean()]);
 
-/** Settings that Quorate makes itself; another value would break the cluster, or begin it without its keys. */
+/** Managed by Quorate. Another value would break the cluster, or start it without its keys. */
 const own = [
   ...['port', 'bind', 'dir', 'protected-mode', 'tls-port', 'daemonize', 'supervised', 'include'],
   ...[
@@ -23,10 +23,10 @@ const own = [
   ],
 ];
 
-/** Whoever reads the resource would read them. */
+/** These would be visible to anyone who can read the resource. */
 const secret = ['requirepass', 'masterauth', 'masteruser', 'user', 'aclfile', 'tls-key-file-pass'];
 
-/** What Redis takes only at its start: CONFIG SET calls it immutable (tried with 7.0.15). */
+/** CONFIG SET rejects these as immutable (tested with 7.0.15). */
 export const startOnly = new Set([
   ...[
     'databases',
@@ -49,11 +49,11 @@ export const startOnly = new Set([
   'aof_rewrite_cpulist',
 ]);
 
-/** Those by which one primary and its replicas are held together. */
+/** Managed by Quorate in single-primary mode. */
 const ownOfPrimary =
   /^(min-(replicas|slaves)-|(replica|slave)-(announce|read-only)|repl-(ping|diskless-sync-delay))/;
 
-/** Those by which members speak TLS with the certificate that Quorate makes. */
+/** Managed by Quorate when TLS is on. */
 const ownOfTls =
   /^tls-(auth-clients|cluster|replication|ca-cert-(file|dir)|(client-)?(cert-file|key-file(-pass)?))\b/;
 
@@ -67,7 +67,6 @@ const refuse =
 export const checkForPrimary = refuse(ownOfPrimary);
 export const checkForTls = refuse(ownOfTls);
 
-/** A text of settings without them. */
 const without =
   (names: RegExp) =>
   (text: string): string =>
@@ -85,22 +84,22 @@ export const checkSettings = refuseSettings(problemOf);
 
 function problemOf(name: string, value: unknown): string | undefined {
   if (own.includes(name) || name.startsWith('cluster-')) return isOwn;
-  if (secret.includes(name)) return 'no password may stand here: remove it';
-  if (!/^[a-z0-9_-]+$/.test(name)) return 'is no setting of Redis';
+  if (secret.includes(name)) return 'credentials are not allowed here: remove it';
+  if (!/^[a-z0-9_-]+$/.test(name)) return 'is not a Redis setting';
   if (settingValue.safeParse(value).success) return undefined;
-  return 'must be a text without quotes and line breaks, a number, true or false';
+  return 'must be a number, a boolean, or a string without quotes or line breaks';
 }
 
 const textOf = (value: unknown): string =>
   typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value);
 
-/** These take several values. Of all others, a text with spaces is one. */
+/** These take several arguments. For other settings, a string with spaces is one argument. */
 const lists =
   /^(save|client-output-buffer-limit|oom-score-adj-values|latency-tracking-info-percentiles|shutdown-on-sig(int|term)|loadmodule|rdma-bind)$/;
 
 const isOneText = (name: string, text: string): boolean => /\s/.test(text) && !lists.test(name);
 
-/** As redis.conf has them. */
+/** Renders the settings in redis.conf format. */
 export const configText = (settings: Settings = {}): string =>
   Object.entries(settings)
     .map(([name, value]) => {
@@ -110,7 +109,7 @@ export const configText = (settings: Settings = {}): string =>
     .sort()
     .join('');
 
-/** The settings of such a text, by name. */
+/** The inverse of `configText`. */
 export const settingsOf = (text: string): Map<string, string> =>
   new Map(
     text

@@ -6,12 +6,12 @@ import { storyOf } from './testing/scenario.ts';
 
 type Told = Awaited<ReturnType<typeof storyOf>>;
 
-/** How many pods must stay ready when nodes are drained. */
+/** The PDB's minAvailable. */
 const least = ({ node }: Told) =>
   node.kube.kept(resourceTypes.budget).map((budget) => budgetShape(budget).minAvailable);
 
-test('a drain may take a pod only while each shard has a replica that follows its primary', async () => {
-  /** A replica that has lost its primary, though it is ready and answers. */
+test('the PDB allows an eviction only while every shard has a connected replica', async () => {
+  /** A ready, reachable replica whose replication link is down. */
   let cutOff: string | undefined;
   const story = await storyOf(
     { shards: 3, replicas: 1 },
@@ -35,6 +35,6 @@ test('a drain may take a pod only while each shard has a replica that follows it
   assert.deepEqual(least(story), [5]);
 });
 
-test('no drain may take a pod of a cluster without replicas', async () => {
+test('the PDB allows no eviction in a cluster without replicas', async () => {
   assert.deepEqual(least(await storyOf({ shards: 3, replicas: 0 })), [3]);
 });

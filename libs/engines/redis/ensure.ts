@@ -3,7 +3,10 @@ import { mendLabels, withStanding } from '../../members/objects/ensure.ts';
 import { readingSteps } from './tls.ts';
 import type { Shard, World } from './topology.ts';
 
-/** How many pods must stay ready: all but one, where each shard has a replica that could take over. A member without a pod is that one. */
+/**
+ * The PDB's minAvailable: all but one if every shard has a promotable replica. A member without a pod counts as that
+ * one.
+ */
 function leastReady({ ring, pods, claims, template }: World): number {
   const isSpare = ({ replicas }: Shard) => replicas.some((node) => node.said?.isLinked);
   return (
@@ -13,8 +16,8 @@ function leastReady({ ring, pods, claims, template }: World): number {
 }
 
 /**
- * Whatever is decided, objects that lost their labels get them back: a node whose pod is not found looks like one that does not
- * answer. Once the cluster has formed, its services, budget and claims are kept as they should be, too.
+ * Adds label repair to every decision, because a node whose pod is not found looks unreachable. After bootstrap, it
+ * also ensures the Services, PDB and PVCs.
  */
 export const kept = <Where extends World>(situations: Situation<Where>[]): Situation<Where>[] =>
   situations.map(({ reason, decide }) => ({
@@ -24,7 +27,7 @@ export const kept = <Where extends World>(situations: Situation<Where>[]): Situa
       if (!decided) return undefined;
       const { steps = [] } = decided;
       if (!world.notes?.formed) return { ...decided, steps: [...steps, ...mendLabels(world)] };
-      // A new certificate waits for no member that is away, and no other step waits for it.
+      // A certificate reload neither waits for unavailable members nor delays other steps.
       const reading = steps.length === 0 ? readingSteps(world) : [];
       return withStanding(
         world,

@@ -1,6 +1,5 @@
 import { entry, errorsOf, messageOf, type QuorateError } from '../../errors/catalogue.ts';
 
-/** The errors of Redis' nodes. */
 const entries = {
   REDIS_UNREACHABLE: entry(
     true,
@@ -27,7 +26,7 @@ const entries = {
 
 export const { make: redisError, is: isRedisError } = errorsOf(entries);
 
-/** For what ioredis has thrown. `call`: what was asked, and where. */
+/** Maps an ioredis error. `call` names the command and the address. */
 export function errorOf(error: unknown, call: string): QuorateError {
   const said = messageOf(error);
   const detail = `${call}: ${said}`;

@@ -6,7 +6,7 @@ export const example: Example = {
   servers,
   tries: [
     [
-      'Look at it; describe says what was done and why:',
+      'Inspect the cluster; describe shows what Quorate did and why:',
       'kubectl get redis,pods && kubectl describe redis example-redis',
     ],
     [
@@ -19,7 +19,7 @@ export const example: Example = {
       `kubectl patch redis example-redis --type=merge --patch='{"spec":{"shards":4}}'`,
     ],
     [
-      'Take a node away and watch it heal:',
+      'Delete a pod and watch the cluster recover:',
       'kubectl delete pod example-redis-1 --wait=false && npx quorate status --watch',
     ],
   ],

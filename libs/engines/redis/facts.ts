@@ -3,7 +3,7 @@ import type { Answer } from '../../reconciler/contract.ts';
 import { type Behind, behindByName } from '../../reconciler/lag.ts';
 import type { Copy } from './primary/facts.ts';
 
-/** What a node of a Redis Cluster says, as a fact. Pure. */
+/** Parses the status of a Redis Cluster node into facts. */
 
 export type RedisSaid = Answer<NodeFact>;
 export type RedisFacts = Facts<RedisSaid>;
@@ -11,59 +11,58 @@ export type RedisFacts = Facts<RedisSaid>;
 /** First and last slot. */
 export type Range = [number, number];
 
-/** How many slots there are (Redis Cluster specification, "Key distribution model"). */
+/** See the Redis Cluster specification, "Key distribution model". */
 export const slotCount = 16_384;
 
 export interface NodeFact {
   id: string;
   version: string;
-  /** Whether it finds all slots served. */
+  /** The node reports all slots as served. */
   isWhole: boolean;
-  /** It refused the user `default`, and said this to Quorate's own user. */
+  /** Login as `default` failed, so this status was read as Quorate's own user. */
   refusesDefault?: true;
-  /** It comes to the others with TLS. */
+  /** It connects to its peers over TLS. */
   isSecure?: true;
-  /** From when on the certificate is valid that it has shown us. */
+  /** The notBefore time of the certificate it presented. */
   certificateFromMs?: number;
-  /** It could not write its log, and takes no writes until it can. */
+  /** The last AOF write failed. The node rejects writes until one succeeds. */
   lacksRoom?: true;
-  /** Of a replica: the id of its primary. */
+  /** Replica only: the ID of its primary. */
   of: string | null;
-  /** Of a replica: whether it follows its primary at present. */
+  /** Replica only: the replication link is up. */
   isLinked: boolean;
-  /** Of a replica: whether it would be elected where its primary is gone. */
+  /** Replica only: it is eligible for automatic failover. */
   isElectable: boolean;
-  /** Of a replica that does not follow its primary: how far it has what that had, in bytes. */
+  /** Disconnected replica only: its replication offset. */
   offset?: number;
-  /** Of a primary: the replicas that lack much of what it has, by their addresses. */
+  /** Primary only: its lagging replicas, by address. */
   behind?: Record<string, Behind>;
-  /** Of a replica: the address at which it looks for its primary. */
+  /** Replica only: `master_host`. */
   follows: string | null;
   slots: Range[];
-  /** Slots that are being moved, as far as this node takes part. */
+  /** Slots that this node is migrating or importing. */
   moving: { slot: number; from?: string; to?: string }[];
-  /** The others that it knows and reaches, by the beginnings of their ids: a hundred nodes list a hundred each. */
+  /** Reachable peers. IDs are shortened because every node lists all the others. */
   reaches: string[];
-  /** What it knows of the others. */
+  /** Unreachable peers. */
   lost: LostNode[];
-  /** Of a server that is in no Redis Cluster: see primary/said.ts. */
+  /** Set only outside cluster mode. See primary/facts.ts. */
   copy?: Copy;
 }
 
-/** A node that another one does not reach. */
 export interface LostNode {
   id: string;
   name: string;
   ip: string;
-  /** A majority of the primaries finds it failed. */
+  /** A majority of primaries has marked it as failed. */
   isFailed: boolean;
   of: string | null;
   slots: Range[];
 }
 
 /**
- * For so long a replica without its primary is elected, in seconds: ten times the node timeout, and the time between two pings.
- * One that has not met its primary since it started never is, whatever keys it has (Redis, "cluster-replica-validity-factor").
+ * How long a disconnected replica stays eligible for failover: ten node timeouts plus the ping period. A replica that
+ * has not connected since it started is never eligible (Redis, "cluster-replica-validity-factor").
  */
 const electableForSeconds = 60;
 
@@ -73,7 +72,7 @@ function isElectable(info: string): boolean {
   return seconds >= 0 && seconds < electableForSeconds;
 }
 
-/** Of the answer to INFO. One that has just got a copy of all has not told its offset yet. */
+/** Ignores offset 0: a replica that has just finished a full sync has not reported its offset yet. */
 export function lateReplicas(info: string): Pick<NodeFact, 'behind'> {
   const written = Number(fieldOf(info, 'master_repl_offset'));
   const replicas = [...info.matchAll(/^slave\d+:ip=([^,]+),port=\d+,state=online,offset=([1-9]\d*)/gm)];
@@ -84,17 +83,16 @@ export function lateReplicas(info: string): Pick<NodeFact, 'behind'> {
   return behind ? { behind } : {};
 }
 
-/** Of the answer to INFO. */
 export const roomOf = (info: string): Pick<NodeFact, 'lacksRoom'> =>
   fieldOf(info, 'aof_last_write_status') === 'err' ? { lacksRoom: true } : {};
 
-/** Of the answer to INFO. Valkey holds `redis_version` at 7.2.4. */
+/** Valkey pins `redis_version` at 7.2.4. */
 export const versionOf = (info: string): string =>
   fieldOf(info, 'valkey_version') ?? fieldOf(info, 'redis_version') ?? '';
 
 export const shortId = (id: string): string => id.slice(0, 10);
 
-/** Of the answers to CLUSTER NODES, CLUSTER INFO and INFO. What changes while nothing happens is left out. */
+/** Parses CLUSTER NODES, CLUSTER INFO and INFO. Omits values that change in a steady state. */
 export function nodeFact(nodes: string, clusterInfo: string, info: string): NodeFact {
   const lines = nodes
     .split('\n')
@@ -155,7 +153,7 @@ function readLine(line: string): NodeLine {
     .split(' ');
   const [endpoint = '', name = ''] = address.split(',');
   return {
-    // Its name is known only once it has said so itself.
+    // The host name is known only after the node itself has announced it.
     id,
     name: name.split('.')[0] || shortId(id),
     link,
@@ -179,7 +177,6 @@ function readMoving(text: string): NodeFact['moving'] {
   return [{ slot: Number(slot), ...(arrow === '>' ? { to: id } : { from: id }) }];
 }
 
-/** By its answer to INFO. */
 export const isInCluster = (info: string): boolean => fieldOf(info, 'cluster_enabled') === '1';
 
 /** The value of a line `field:value`. */

@@ -22,11 +22,11 @@ import { wantedNodes } from './topology.ts';
 
 const versions = ['7.0.15', '7.0.16', '8.0.2'];
 
-/** Now and then a move of slots ends in the middle, after any of its commands. */
+/** Occasionally interrupts a slot migration after any of its commands. */
 function cutOff(connect: Connect): Connect {
   let commands = 0;
   const mayFail = () => {
-    if (++commands % 1009 === 0) throw redisError('REDIS_REFUSED', 'it was cut off');
+    if (++commands % 1009 === 0) throw redisError('REDIS_REFUSED', 'interrupted');
   };
   return (ip, options) => {
     const node = connect(ip, options);
@@ -44,7 +44,7 @@ function cutOff(connect: Connect): Connect {
   };
 }
 
-/** A shard is lost for good with all its copies, and a person accepts that. */
+/** Destroys every member of a shard, and accepts the loss. */
 async function giveUpShard({ engine, node: { kube } }: Story<RedisSpec>, pick: number): Promise<void> {
   const [resource] = kube.kept(resourceTypeOf(engine.resource));
   const { signal } = new AbortController();
@@ -62,7 +62,7 @@ async function giveUpShard({ engine, node: { kube } }: Story<RedisSpec>, pick: n
   };
 }
 
-/** `backupShards`: it begins with a backup of so many. */
+/** `backupShards`: the number of shards in the backup to restore from. */
 const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
   file: 'libs/engines/redis/histories.test.ts',
   hasSurprises: true,
@@ -82,7 +82,7 @@ const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
     passwordAsked: (spec) => ({ ...spec, password: {} }),
     podChanged: (spec, pick) => ({ ...spec, pod: { labels: { team: String(pick % 3) } } }),
   },
-  // What came of a backup is there for good, as these stories see it.
+  // These scenarios assume that restored data is never lost.
   ...(backupShards === 0 && { disturbances: { shardGivenUp: giveUpShard } }),
   begin(spec) {
     const likeness = redisLikeness(backupShards);
@@ -113,10 +113,10 @@ const storiesOf = (backupShards: number): Stories<RedisSpec> => ({
   },
 });
 
-test('whatever happens, no key is lost that had a copy, and the shards become what is asked for', () =>
+test('under random faults, no replicated key is lost and the shards converge to the spec', () =>
   tellStories(storiesOf(0), 60));
 
-// Only their beginning differs from the stories above, so that few of them tell as much.
+// Only the bootstrap differs from the scenarios above, so a few runs are enough.
 for (const shards of [1, 3, 5])
-  test(`a cluster that begins with a backup of ${shards} shards serves all of its keys or none`, () =>
+  test(`a cluster restored from a backup of ${shards} shards serves all of its keys or none`, () =>
     tellStories(storiesOf(shards), 12));

@@ -22,7 +22,7 @@ async function ask(connect: Connect, ip: string, signal: AbortSignal): Promise<R
   return again.ok ? { ok: true, value: { ...again.value, refusesDefault: true } } : said;
 }
 
-/** Redis. runbook.ts says how a Redis Cluster is operated, and primary/runbook.ts how a primary with replicas is. */
+/** See runbook.ts for Redis Cluster, and primary/runbook.ts for single-primary mode. */
 export const engine = defineEngine({
   planner,
   rules: redisRules,

@@ -6,28 +6,28 @@ import { preStopSeconds } from './rules.ts';
 import { handOver } from './steps/plan.ts';
 import { isLiving, type LivingNode, type RedisSituation, type Shard, type World } from './topology.ts';
 
-/** What Redis needs when a Kubernetes node is lost or drained. Pure. */
+/** Handles the loss or drain of a Kubernetes node. */
 
 const linkedIn = ({ replicas }: Shard): LivingNode[] =>
   replicas.filter(isLiving).filter(({ said, pod }) => said.isLinked && !pod.deleting);
 
-/** A replica takes over only if a majority of the primaries votes for it. */
+/** A replica is promoted only if a majority of primaries votes for it. */
 export const survives: Survives<World> = ({ ring: { shards, isWhole } }, lost) => {
   const headless = shards.filter(({ primary }) => !primary.said || lost.includes(primary.name));
   const hasHeir = (shard: Shard) => linkedIn(shard).some(({ name }) => !lost.includes(name));
   return isWhole && headless.length * 2 < shards.length && headless.every(hasHeir);
 };
 
-/** A replica has nothing that its primary lacks. It holds for one primary with its replicas, too. */
+/** A replica has no data that its primary lacks. Also used in single-primary mode. */
 export const whyIrreplaceable: WhyIrreplaceable<World> = ({ ring, notes }, name) => {
   if (ring.shards.some(({ primary }) => primary.name === name)) return 'it is a primary';
   const isSettled = ring.isWhole && ring.isAgreed && ring.hidden === 0 && notes?.leader?.heir === undefined;
   const areServing = ring.shards.every(({ primary }) => primary.said?.of === null && !primary.pod?.deleting);
-  if (!isSettled || !areServing) return 'not all primaries serve';
-  return ring.nodes.some(({ said }) => said?.moving.length) ? 'a slot is being moved' : undefined;
+  if (!isSettled || !areServing) return 'not all primaries are available';
+  return ring.nodes.some(({ said }) => said?.moving.length) ? 'a slot is migrating' : undefined;
 };
 
-/** Why this primary is to hand over. An evicted one can, for as long as its `preStop` hook waits. */
+/** Why this primary should switch over. An evicted primary can do so while its `preStop` hook waits. */
 export function whyHandOver(world: World, pod: PodFact): string | undefined {
   if (!pod.deleting) return whyLeaving(world, pod);
   const hasTime = pod.hasPreStop && (pod.endsByMs ?? 0) - world.nowMs > preStopSeconds * 1000;

@@ -23,18 +23,18 @@ function shardsOf(facts: RedisFacts): Shard[] {
   return (hasOnePrimary(undefined, facts) ? groupOf(seen).ring : ringOf(seen)).shards;
 }
 
-/** A replica says whether it hears its primary, and that one how much it lacks. */
+/** The replica reports the link status, and the primary reports the lag. */
 function lagOf({ said, pod }: Node, { primary, replicas }: Shard): Tie {
   if (said?.isLinked === false) return { lag: 'cut off' };
   const behind = primary.said?.behind?.[pod?.ip ?? ''];
   if (behind) return { lag: 'behind', behind };
-  // In a Redis Cluster it knows a replica by where that comes from. Behind a proxy, the one that is late may be any.
+  // In cluster mode the primary lists replicas by source address. Behind a proxy, the lagging one cannot be identified.
   const late = Object.keys(primary.said?.behind ?? {});
   const areKnown = late.every((ip) => replicas.some((each) => each.pod?.ip === ip));
   return said && primary.said && areKnown ? { lag: 'in step' } : {};
 }
 
-/** Each shard is a group, in which replicas follow the primary. Pure. */
+/** Replication links, grouped by shard. */
 function ties(facts: RedisFacts): Record<string, Tie> {
   const shards = shardsOf(facts);
   const tied = shards.flatMap(({ primary, replicas }, index): [string, Tie][] => {
@@ -48,7 +48,7 @@ function ties(facts: RedisFacts): Record<string, Tie> {
   return Object.fromEntries(tied);
 }
 
-/** How many more may be lost of the shard that has the fewest to spare: one of each must have its keys. Pure. */
+/** The fault tolerance of the weakest shard. Each shard needs one member with its keys. */
 function margin(facts: RedisFacts): Margin | undefined {
   const margins = shardsOf(facts).map(({ primary, replicas }): Margin => {
     const nodes = [primary, ...replicas];
@@ -58,13 +58,12 @@ function margin(facts: RedisFacts): Margin | undefined {
   });
   const [least] = margins.sort((a, b) => a.serving - b.serving);
   if (!least || !hasOnePrimary(undefined, facts)) return least;
-  // Any of its followers may be the only one that has a write, see primary/situations/leading.ts.
+  // Any replica may hold the only copy of a write. See primary/situations/failover.ts.
   return marginWithHeirs(least, facts, ({ followers, history }) =>
     history === undefined ? undefined : Object.keys(followers).length,
   );
 }
 
-/** Two databases in one: a Redis Cluster (runbook.ts), or one primary with its replicas (primary/runbook.ts). */
 const plan: typeof planCluster = (spec, facts, nowMs) =>
   (hasOnePrimary(spec, facts) ? planPrimary : planCluster)(spec, facts, nowMs);
 

@@ -1,9 +1,8 @@
-/** For those that come without TLS; where that is all that is spoken, nobody listens there. */
+/** The plaintext port. Closed when TLS is required. */
 export const clientPort = 6379;
-/** For clients and replicas that come with TLS. */
+/** Used by clients and replicas. */
 export const tlsPort = 6380;
-/** Where nodes speak to each other. Fixed, so that it stays what it is when TLS is turned on. */
+/** The cluster bus port. Set explicitly, so that enabling TLS does not change it. */
 export const busPort = 16_379;
 
-/** Where a server is reached that is spoken to with TLS, or without. */
 export const portFor = (isSecure: boolean): number => (isSecure ? tlsPort : clientPort);

@@ -7,16 +7,16 @@ import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { checkForPrimary, checkForTls, checkSettings } from './config.ts';
 
-/** The Redis resource: a Redis Cluster, whose keys are spread over shards with replicas; or one primary with its replicas. */
+/** The Redis resource: a sharded Redis Cluster, or a single primary with replicas. */
 
-/** Far more than anybody runs: Redis itself recommends no more than about 1000 nodes. */
+/** A generous limit. Redis recommends at most about 1000 nodes. */
 export const mostMembers = 300;
 
-/** Fewer primaries could not elect the successor of one that is lost. */
+/** With fewer primaries, losing one leaves no majority for a failover. */
 export const leastShards = 3;
 
 const notTwo =
-  'must be 1 (one primary, for any client) or at least 3 (a Redis Cluster, where a majority of primaries elects the successor of one that is lost)';
+  'must be 1 (a single primary, for any client) or at least 3 (a Redis Cluster, where failover needs a majority of primaries)';
 
 const officialImage = 'docker.io/library/redis';
 
@@ -71,7 +71,8 @@ const fields = z.object({
 
 export const redisSpec = fields.superRefine(
   ({ version, image, shards, config = {}, tls: isAsked }, context) => {
-    // It lacks cluster-port and cluster-announce-hostname, and would not start. The tags of other images may count otherwise.
+    // Redis 6 lacks cluster-port and cluster-announce-hostname, and would not start. Other images may number their tags
+    // differently.
     if (shards > 1 && image === officialImage && partsOf(version).major < 7)
       context.addIssue({
         code: 'custom',

@@ -14,7 +14,6 @@ import { primaryRole } from './primary/steps/plan.ts';
 import { mostMembers, type RedisSpec, redisResource } from './resource.ts';
 import { wantedNodes } from './topology.ts';
 
-/** What has to be known of Redis to make its nodes. */
 export const redisRules: Rules<RedisSpec, RedisSaid, undefined> = {
   name: 'redis',
   resource: redisResource,
@@ -26,11 +25,11 @@ export const redisRules: Rules<RedisSpec, RedisSaid, undefined> = {
   role: (said) => (said.ok ? (said.value.of === null ? 'primary' : 'replica') : undefined),
   lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
   restoreLogin:
-    'put back the password of the user default; or let the member start with that of its Secret: kubectl delete pod POD',
+    'restore the password of the user default; or restart the member with the password from its Secret: kubectl delete pod POD',
   takes: (text, before) => {
     const [after, present] = [settingsOf(text), settingsOf(before)];
     const names = [...new Set([...after.keys(), ...present.keys()])];
-    // What is no longer asked for goes back to what Redis begins with, which only a new process knows.
+    // A removed setting needs a restart, because only a new process knows its default.
     return names.every(
       (name) => after.get(name) === present.get(name) || (after.has(name) && !startOnly.has(name)),
     );
@@ -60,26 +59,24 @@ function template(spec: RedisSpec): Template {
   };
 }
 
-/** Where a member finds its certificates. */
 export const tlsFolder = '/etc/redis-tls';
 
-/** How it speaks TLS may change while it runs, and is read whenever it starts. */
+/** The TLS mode can change at runtime, so it is read on every start. */
 const tlsPath = `metadata.annotations['${tlsAnnotation}']`;
 
-/** How redis-cli comes to a member with TLS. */
 const withTls = `-p ${tlsPort} --tls --cacert ${tlsFolder}/ca.crt`;
 
-/** As a user who may know nothing else: the password may have changed since the container was started. */
+/** Uses a restricted user, because the password may have changed since the container started. */
 const askHealth = (how: string): string =>
   `timeout 4 redis-cli -h "$POD_IP" ${how} --user health --pass any --no-auth-warning`;
 
-/** For so long an evicted primary that has replicas waits for its switchover, in seconds. */
+/** How long an evicted primary with replicas waits for its switchover. */
 export const preStopSeconds = 5;
 
 const untilSwitchover = (ask: string): string =>
   `for turn in $(seq ${preStopSeconds * 5}); do ${ask} role | head -n 3 | tr '\\n' ' ' | grep -qE '^master [0-9]+ [^ ]' || break; sleep 0.2; done`;
 
-/** How soon a primary that does not answer counts as failed, in milliseconds; its successor is elected soon after. */
+/** An unresponsive primary is marked as failed after this time. The election follows shortly. */
 const nodeTimeoutMs = 5000;
 
 const begin = script('libs/engines/redis/pod/start.sh');
@@ -88,29 +85,28 @@ const checkScript = script('libs/engines/redis/pod/check-backup.sh');
 
 export const checkBackup = (isInGroup: boolean): string => `is_cluster=${!isInGroup}\n${checkScript}`;
 
-/** Whether it is there at the start or not: a cluster may get its password later. */
+/** Optional, because a password can be enabled later. */
 const passwordVariable = (cluster: string, name: string, key: string) => ({
   name,
   valueFrom: { secretKeyRef: { name: passwordSecretName(cluster), key, optional: true } },
 });
 
-/** What it needs to speak TLS. Its own certificate is for the others; clients need none. */
+/** Clients need no certificate. */
 const speakingTls = ({ certificate, key, authority }: CertificateFiles): string[] => [
   ...['--tls-port', String(tlsPort), '--tls-auth-clients', 'no'],
   ...['--tls-cert-file', `${tlsFolder}/${certificate}`, '--tls-key-file', `${tlsFolder}/${key}`],
   ...['--tls-ca-cert-file', `${tlsFolder}/${authority}`],
 ];
 
-/** What a node of a Redis Cluster is started with. */
 const inCluster = (host: string): string[] => [
   ...['--cluster-port', String(busPort), '--cluster-enabled', 'yes'],
   ...['--cluster-config-file', 'nodes.conf', '--cluster-node-timeout', String(nodeTimeoutMs)],
-  // What is moved where is decided here, and not by Redis as well.
+  // Quorate places replicas, so Redis must not move them too.
   ...['--cluster-allow-replica-migration', 'no'],
   ...['--cluster-announce-ip', '$(POD_IP)', '--cluster-announce-hostname', host],
 ];
 
-/** What one primary and its replicas are started with: whoever begins takes no writes until it is told to lead. */
+/** In single-primary mode, every server starts detached and rejects writes until it is promoted. */
 const inGroup = [
   ...['--replicaof', ...nobody.map(String), '--replica-announce-ip', '$(POD_IP)'],
   ...['--min-replicas-to-write', '0', '--min-replicas-max-lag', String(missedAfterSeconds)],
@@ -126,8 +122,8 @@ function process({
 }: NewMember<RedisSpec, undefined>): MemberProcess {
   const isInGroup = spec.shards === 1;
   const primary = `${roleServiceName(cluster.name, primaryRole)}.${cluster.namespace}.svc`;
-  // A node that finds slots unserved refuses every command; one that is new has nobody to refer a client to. A replica that
-  // copies nobody has old data. A busy one stays as it is.
+  // A node that sees unserved slots rejects every command, and a new node cannot redirect clients. A disconnected
+  // replica has stale data. A busy node stays ready.
   const [question, answer] = isInGroup
     ? ['role', '^(master|connected)$']
     : ['cluster info', 'cluster_state:ok'];
@@ -137,11 +133,11 @@ function process({
     command: [
       ...['sh', '-c', begin, 'redis-server', '--port', String(isOnly ? 0 : clientPort), '--bind', '0.0.0.0'],
       ...(files ? speakingTls(files) : []),
-      // Who may reach a pod is for the network to say.
+      // Access to the pod is controlled by the network.
       ...['--protected-mode', 'no', '--dir', '/data'],
-      // A primary that comes back without its keys, before anybody has missed it, would have its replica drop them, too.
+      // A primary that restarts empty before a failover would wipe its replicas too.
       ...['--appendonly', 'yes'],
-      // A primary would wait 5 s for more replicas to copy it, and for so long nobody could take over from it.
+      // By default a primary waits 5 s for more replicas before a sync, and no failover is possible meanwhile.
       ...['--repl-diskless-sync-delay', '0'],
       ...(isInGroup ? inGroup : inCluster(files ? memberHost(cluster, number) : name)),
     ],
@@ -151,7 +147,7 @@ function process({
       { name: 'POD_UID', valueFrom: { fieldRef: { fieldPath: 'metadata.uid' } } },
       ...(isInGroup ? [{ name: 'PRIMARY', value: primary }] : []),
       ...(files ? [{ name: 'MEMBER_TLS', valueFrom: { fieldRef: { fieldPath: tlsPath } } }] : []),
-      // By this name redis-cli finds it.
+      // redis-cli reads this variable.
       passwordVariable(cluster.name, 'REDISCLI_AUTH', 'password'),
       passwordVariable(cluster.name, 'NEXT_PASSWORD', 'next'),
       passwordVariable(cluster.name, 'PREVIOUS_PASSWORD', 'previous'),
@@ -160,12 +156,12 @@ function process({
     ...(files && { secrets: { [tlsFolder]: files.secret } }),
     beforeEnd: ['sh', '-c', untilSwitchover(askHealth(files ? withTls : ''))],
     readinessProbe: readinessBy(`${askHealth(files ? withTls : '')} ${isReady}`),
-    // It logs an error for everybody who comes to its port for TLS and says nothing.
+    // Redis logs an error for every TCP probe of its TLS port.
     ...(!files && { startupProbe, livenessProbe }),
   };
 }
 
-/** However long it takes to begin: to end it before would only begin that anew. */
+/** Effectively no time limit: killing a slow start would only repeat it. */
 const startupProbe = {
   tcpSocket: { port: clientPort },
   periodSeconds: 1,

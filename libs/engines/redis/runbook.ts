@@ -35,14 +35,14 @@ import { announced, turned, turning, withTls } from './tls.ts';
 import { type RedisSituation, ringOf, type World } from './topology.ts';
 
 /**
- * How a Redis Cluster is operated. Its nodes elect the successor of a lost primary by themselves; all else is decided here:
- * who joins, who has which slots, who copies whom, who leaves, and who restarts next.
+ * The runbook for Redis Cluster. Redis handles failover itself. Quorate decides membership, slot assignment, replica
+ * placement and restart order.
  */
 
 const well: RedisSituation = {
   reason: 'Healthy',
   decide: ({ ring }) => ({
-    message: `all well: ${ring.shards.length} shards serve all slots, ${ring.nodes.length} nodes`,
+    message: `healthy: ${ring.shards.length} shards serve all slots, ${ring.nodes.length} nodes`,
     requeueAfterMs: 10_000,
   }),
 };
@@ -95,7 +95,6 @@ const runbook: RedisSituation[] = [
   ]),
 ];
 
-/** Decides what to do for a Redis Cluster. Pure. */
 export const plan = planBy<RedisSpec, RedisSaid, World>({
   rules: redisRules,
   see(world) {

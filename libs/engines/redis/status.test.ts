@@ -11,7 +11,7 @@ import { redisRules } from './rules.ts';
 const names = ['cache-1', 'cache-2', 'cache-3'];
 const slots = ['0-5460', '5461-10922', '10923-16383'];
 
-/** What a node says of itself and of the two others, which it reaches. */
+/** The status of a node that reaches both of its peers. */
 function saidBy(name: string, state: string, info = ''): RedisSaid {
   const lines = names.map((each, index) => {
     const flags = each === name ? 'myself,master' : 'master';
@@ -61,18 +61,18 @@ function statusWhere(members: Record<string, RedisSaid>, wanted = 'Available') {
 
 const silent: RedisSaid = { ok: false, error: 'timed out' };
 
-test('a node that does not answer us, and that all others reach, does not make the cluster unavailable', () => {
+test('the cluster stays available if only Quorate cannot reach a node', () => {
   const [first, second] = [saidBy('cache-1', 'ok'), saidBy('cache-2', 'ok')];
   const available = statusWhere({ 'cache-1': first, 'cache-2': second, 'cache-3': silent });
   assert.deepEqual([available?.status, available?.message], ['True', 'all slots are served']);
 });
 
-test('where one that answers misses slots, the cluster is not available', () => {
+test('the cluster is unavailable if a reachable node reports unserved slots', () => {
   const [first, second] = [saidBy('cache-1', 'ok'), saidBy('cache-2', 'fail')];
   assert.equal(statusWhere({ 'cache-1': first, 'cache-2': second, 'cache-3': silent })?.status, 'False');
 });
 
-test('a node that cannot write its log is named, although it is ready', () => {
+test('reports a ready node that cannot write its AOF', () => {
   const [first, second] = [saidBy('cache-1', 'ok'), saidBy('cache-2', 'ok', 'aof_last_write_status:err')];
   const degraded = statusWhere({ 'cache-1': first, 'cache-2': second, 'cache-3': silent }, 'Degraded');
   assert.equal(degraded?.reason, 'DiskFull');

@@ -6,8 +6,8 @@ import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { type Node, type World, wantedNodes } from './topology.ts';
 
 /**
- * The status of a Redis Cluster, or of one primary with its replicas. It serves when every node that answers finds all slots served. A node is ready when it does,
- * and has its data: a replica that is still copying could not take over. Pure.
+ * The status in either mode. The cluster is available if every reachable node reports all slots as served. A replica is
+ * ready only once it has synced, because it cannot be promoted before that.
  */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
   const { ring, pods, spec, notes, template, wantedVersion } = world;
@@ -18,7 +18,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const versions = ring.nodes.flatMap(versionOf);
   const lowest = lowestVersion(versions) ?? template.version;
   return statusFor(world, reason, decided, {
-    // Those that do not answer us may well serve: the others would know if not.
+    // Nodes that Quorate cannot reach may be available. If they were not, their peers would report it.
     serves: notes?.formed === true && ring.isWhole,
     sentence: sentenceFor(spec.shards, decided),
     ready: serving,
@@ -29,15 +29,17 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     isMoving: reason === 'SlotsMoving',
     targetVersion: notes?.formed && !isSameVersion(lowest, wantedVersion) ? wantedVersion : undefined,
     formed: notes?.formed === true,
-    advice: 'They are changed one after another.',
+    advice: 'Members are updated one at a time.',
   });
 }
 
-/** The tag of a node that answers. An image may hold another version than its tag says, and no upgrade could change that. */
+/**
+ * The image tag of a reachable node. An image may contain a different version than its tag, which no upgrade could fix.
+ */
 const versionOf = ({ said, pod }: Node): string[] =>
   said?.version ? [pod?.version && !isBeforeChange(pod) ? pod.version : said.version] : [];
 
 function sentenceFor(shards: number, { blocked }: Decided): string {
-  if (shards === 1) return 'the primary takes writes';
-  return blocked?.loss === undefined ? 'all slots are served' : 'the slots that are left are served';
+  if (shards === 1) return 'the primary accepts writes';
+  return blocked?.loss === undefined ? 'all slots are served' : 'the remaining slots are served';
 }

@@ -15,18 +15,18 @@ const tlsOf = ({ metadata }: KubeObject) => parseMemberTls(metadata.annotations?
 
 const modesIn = (story: Story): number[] => story.pods().map((pod) => modeOf(tlsOf(pod)));
 
-/** Whether applications are told to come with TLS. */
+/** Whether the published connection details use TLS. */
 function isTold({ node }: Story): boolean {
   const isIt = ({ metadata }: KubeObject) => metadata.name === bindingSecretName('example');
   const { uri = '' } = entriesOf(node.kube.kept(resourceTypes.secret).find(isIt));
   return /^rediss:.*:6380$/.test(uri);
 }
 
-/** Time passes until this is so. Answers how long that took, in milliseconds. */
+/** Advances time until the condition holds. Returns the elapsed milliseconds. */
 async function until(story: Story, isSo: () => boolean): Promise<number> {
   const beganMs = story.node.nowMs();
   for (let count = 0; !isSo(); count++) {
-    assert.ok(count < 300, 'it never is');
+    assert.ok(count < 300, 'the condition never held');
     for (let ticks = 0; ticks < 4; ticks++) story.node.tick();
     await story.live(1);
   }
@@ -34,13 +34,13 @@ async function until(story: Story, isSo: () => boolean): Promise<number> {
 }
 
 for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary': 1 }))
-  test(`${kind} turns to TLS and back, and closes no port before applications can know of the other`, async () => {
+  test(`${kind} enables and disables TLS, and closes a port only after the other is published`, async () => {
     const story = await storyOf({ shards });
     await story.edit({ tls: {} });
     await until(story, () => isTold(story));
     assert.ok(
       modesIn(story).every((mode) => mode === 2),
-      'all take both kinds of clients',
+      'all members accept TLS and plaintext clients',
     );
     assert.ok((await until(story, () => modesIn(story).includes(onlyTls))) >= 100_000);
     await story.settle();
@@ -49,7 +49,7 @@ for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary
     await until(story, () => !isTold(story));
     assert.ok(
       modesIn(story).every((mode) => mode === 2),
-      'all take both kinds of clients',
+      'all members accept TLS and plaintext clients',
     );
     assert.ok((await until(story, () => modesIn(story).includes(1))) >= 100_000);
     await story.settle();
@@ -57,7 +57,7 @@ for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary
     assert.deepEqual(story.likeness.violations(), []);
   });
 
-test('applications have their time from when they are told, and not from when members have turned', async () => {
+test('the grace period for applications starts at publication, not when the members switch', async () => {
   let isRefused = false;
   const story = await storyOf(
     { shards: 1 },
@@ -73,7 +73,7 @@ test('applications have their time from when they are told, and not from when me
   assert.ok((await until(story, () => modesIn(story).includes(onlyTls))) >= 100_000);
 });
 
-test('a node that has missed the turn is told of it, though nobody reaches it', async () => {
+test('a node that missed the TLS switch is reconfigured, although no peer reaches it', async () => {
   const story = await storyOf({ tls: {} });
   const [process] = story.node.running();
   assert.ok(process);
@@ -85,7 +85,7 @@ test('a node that has missed the turn is told of it, though nobody reaches it', 
 });
 
 for (const [kind, shards] of Object.entries({ 'a Redis Cluster': 3, 'one primary': 1 }))
-  test(`${kind}: a certificate that is lost is made again, and members read it when their pods have it`, async () => {
+  test(`${kind}: a lost certificate is reissued, and reloaded once it reaches the pods`, async () => {
     const shown = new Map<string, number>();
     let inPodsMs: number | undefined;
     const speaking =

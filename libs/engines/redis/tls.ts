@@ -11,12 +11,12 @@ import type { ReadCertificate, TurnTls } from './steps/tls.ts';
 import { isLiving, type RedisSituation, type World } from './topology.ts';
 
 /**
- * How members come to speak TLS while they serve, and cease to. A port of Redis is for TLS or for others, so they have two of them meanwhile.
- * Between themselves all speak one or the other. So there are two rounds of restarts, in which they get the port for TLS and lose the one
- * without, and between these all turn at once, while they run.
+ * Enables and disables TLS online. A Redis port is either TLS or plaintext, so both ports are open during the
+ * migration. All peer connections must use the same protocol. One rolling restart opens the TLS port, then all members
+ * switch at once at runtime, and a second restart closes the plaintext port.
  */
 
-/** From this mode on members come to each other with TLS, and clients are told to. */
+/** From this mode on, peers use TLS and clients are directed to it. */
 const secure = 2;
 
 export const isSecure = (tls: MemberTls | undefined): boolean => modeOf(tls) >= secure;
@@ -24,10 +24,10 @@ export const isSecure = (tls: MemberTls | undefined): boolean => modeOf(tls) >= 
 const turnOf = (world: AnyWorld<RedisSpec, RedisSaid>) =>
   turnTls(world, world.spec.tls !== undefined, onlyTls, modesOf(world));
 
-/** Whether only those have this mode that are told of it while they run. */
+/** Whether this mode change is applied at runtime instead of by a restart. */
 const isTold = (mode: number, before: number): boolean => mode !== before && mode + before === 1 + secure;
 
-/** The world, whose members are made to speak TLS as far as they may by now. */
+/** Sets the template's TLS mode to the furthest one that is safe now. */
 export function withTls<Where extends AnyWorld<RedisSpec, RedisSaid>>(world: Where): Where {
   const { template } = world;
   const turn = turnOf(world);
@@ -37,7 +37,7 @@ export function withTls<Where extends AnyWorld<RedisSpec, RedisSaid>>(world: Whe
   const { files } = turn;
   const tls = tlsIn(mode, { files, trusts: certificateIn(world, files)?.trusts ?? turn.trusts });
   const { config } = template;
-  // They restart for another authority, and for what is open to clients.
+  // A change of the CA or of the open ports needs a restart.
   const settings = { ...template.settings, 'spec.tls': tls.members };
   return {
     ...world,
@@ -51,7 +51,7 @@ export function withTls<Where extends AnyWorld<RedisSpec, RedisSaid>>(world: Whe
   };
 }
 
-/** The next mode, or still the one before: no port closes before applications can know that they are to come to the other one. */
+/** The next mode, or the current one: a port stays open until applications have had time to learn of the other. */
 function modeFor(world: AnyWorld<RedisSpec, RedisSaid>, next: number): number {
   const present = modesOf(world);
   if (present.length === 0 || present.includes(next)) return next;
@@ -60,7 +60,7 @@ function modeFor(world: AnyWorld<RedisSpec, RedisSaid>, next: number): number {
   return isTold(next, before) || (closesPort && !isKnown(world)) ? before : next;
 }
 
-/** They are to turn, or some have been told to already, and others have not, or have started again with what was said before. */
+/** Switches peer connections. Also catches members that missed the switch, or restarted with the previous mode. */
 function turnTo(
   world: World,
   mode: number,
@@ -80,20 +80,20 @@ function turnTo(
     ),
     servers,
   };
-  const how = mode >= secure ? 'with TLS' : 'without TLS';
-  const why = `all members come to each other ${how} from now on, at the same moment and without a restart`;
+  const how = mode >= secure ? 'to TLS' : 'to plaintext';
+  const why = `switching all connections between members ${how} at once, without a restart`;
   return { message: why, steps: [{ step: 'turnTls', why, args }], requeueAfterMs: 500 };
 }
 
-/** Before anything is judged by whom members reach: it is gone on with, whatever else is the matter. */
+/** Always finishes an interrupted switch, before any decision that depends on peer reachability. */
 export const turning: RedisSituation = {
   reason: 'TlsTurning',
   decide: (world) => turnTo(world, modeOf(world.template.tls)),
 };
 
 /**
- * Begun only when all is well: one that does not answer now would be left alone for as long. Who still comes with TLS when they turn back
- * is sent to ports without.
+ * Starts only on a healthy cluster, because an unreachable member would be left isolated. When TLS is disabled,
+ * remaining TLS clients are redirected to plaintext ports.
  */
 export const turned: RedisSituation = {
   reason: turning.reason,
@@ -110,14 +110,14 @@ export const announced: RedisSituation = {
     const { mode } = turnOf(world);
     if (mode === modeOf(world.template.tls)) return undefined;
     const port = portFor(mode !== onlyTls);
-    const message = `all well; port ${port} closes when applications have had time to read how they are to connect`;
+    const message = `healthy; port ${port} closes once applications have had time to read the new connection details`;
     return { message, requeueAfterMs: 5000 };
   },
 };
 
 /**
- * Members that show another certificate than the Secret has are told to read their files again, until these have arrived in their pods.
- * What each shows is noted on its pod, by which one that ends soon is told of.
+ * Repeats the reload on members whose certificate differs from the Secret's, until the new files reach their pods. The
+ * served certificate is recorded on each pod, for expiry warnings.
  */
 export function readingSteps(world: World): Step[] {
   const files = ownCertificate(world.cluster.name);
@@ -130,11 +130,11 @@ export function readingSteps(world: World): Step[] {
     const step = { subject: name, independent: true } as const;
     if (fromMs !== certificate.own.fromMs) {
       const args: ReadCertificate = { ip, path: `${tlsFolder}/${files.certificate}` };
-      const why = `node ${name}: reads its certificate again, since secret ${files.secret} has another one`;
+      const why = `node ${name}: reloading its certificate, because Secret ${files.secret} has changed`;
       return [{ ...step, step: 'readCertificate', why, args }];
     }
     if (fromMs === tls.fromMs) return [];
     const args: TurnTls = { pods: [{ name, uid, tls: { ...tls, fromMs } }], servers: [] };
-    return [{ ...step, step: 'turnTls', why: `pod ${name}: its node shows the new certificate`, args }];
+    return [{ ...step, step: 'turnTls', why: `pod ${name}: now serves the new certificate`, args }];
   });
 }

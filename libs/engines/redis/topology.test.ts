@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { LostNode, NodeFact, RedisFacts } from './facts.ts';
 import { ringOf } from './topology.ts';
 
-test('who has only heard of a lost primary does not hide that its slots are lost', () => {
+test('a node that knows a lost primary only from gossip does not mask the loss of its slots', () => {
   const id = 'a'.repeat(40);
   const lost: LostNode = {
     id,

@@ -11,25 +11,25 @@ import {
 import { countOf, hasSlot, type NodeFact, type Range, type RedisSaid, shortId, slotCount } from './facts.ts';
 import type { RedisSpec } from './resource.ts';
 
-/** What all nodes said, put together: who is there, whose keys each has, and who copies whom. Pure. */
+/** The cluster topology, merged from the status of all nodes. */
 
 export interface Node {
   id: string;
   name: string;
-  /** `undefined` for a node that somebody added under a name that is none of ours. */
+  /** `undefined` for a manually added node whose name is not a member name. */
   number: number | undefined;
   pod: PodFact | undefined;
   claim: ClaimFact | undefined;
-  /** What it says of itself; `undefined` where it does not answer. */
+  /** Its own status. `undefined` if it is unreachable. */
   said: NodeFact | undefined;
-  /** Of a replica: the id of its primary. */
+  /** Replica only: the ID of its primary. */
   of: string | null;
   slots: Range[];
-  /** A majority of the primaries finds it failed. */
+  /** A majority of primaries has marked it as failed. */
   isFailed: boolean;
 }
 
-/** A node that answers. */
+/** A reachable node. */
 export type LivingNode = Node & { said: NodeFact; pod: PodFact };
 
 export interface Shard {
@@ -39,40 +39,39 @@ export interface Shard {
 }
 
 export interface Ring {
-  /** All of whom anybody tells, sorted by number. */
+  /** Every node that any member reports, sorted by number. */
   nodes: Node[];
-  /** Who knows most of the ring; the others are asked to join it. `undefined` where nobody answers. */
+  /** The reachable node with the most slots, through which the others join. */
   anchor: LivingNode | undefined;
-  /** Answer and stay, but the anchor does not reach them where they are. */
+  /** Running nodes that the anchor does not reach at their current address. */
   apart: LivingNode[];
   /** Primaries with slots and their replicas, in the order of their slots. */
   shards: Shard[];
-  /** Have no slots and copy nobody who has: primaries first, and then who follows one without slots. */
+  /** Nodes outside any shard: primaries without slots first, then their replicas. */
   idle: Node[];
-  /** The slots that nobody has. */
+  /** Unassigned slots. */
   free: Range[];
-  /** Each slot is claimed by one node and no other. For moments after a failover it is not. */
+  /** Every slot has exactly one owner. Briefly false after a failover. */
   isAgreed: boolean;
-  /** Every node that answers and has keys finds all slots served. */
+  /** Every reachable node with data reports all slots as served. */
   isWhole: boolean;
-  /** How many nodes others reach and we do not: until they answer, nobody knows what they have. */
+  /** The number of nodes that peers reach but Quorate does not. */
   hidden: number;
 }
 
 export interface World extends AnyWorld<RedisSpec, RedisSaid> {
   ring: Ring;
-  /** By the spec of now, also where these would make another kind of it: `spec.shards` never does. */
+  /** The requested shard count, even if it would change the mode. `spec.shards` here never does. */
   askedShards: number;
 }
 
 export const isLiving = (node: Node): node is LivingNode => node.said !== undefined && node.pod !== undefined;
 
-/** It is there, or its data is and will have a pod. */
+/** It has a pod, or a PVC that will get one. */
 export const hasReturned = ({ pod, claim }: Node): boolean => pod !== undefined || isKept(claim);
 
 const byNumber = (a: Node, b: Node): number => (a.number ?? 0) - (b.number ?? 0) || (a.id < b.id ? -1 : 1);
 
-/** What of a world it takes. */
 type Seen = Pick<AnyWorld<RedisSpec, RedisSaid>, 'facts' | 'cluster' | 'pods' | 'claims'>;
 
 export function ringOf(world: Seen): Ring {
@@ -84,7 +83,7 @@ export function ringOf(world: Seen): Ring {
     anchor?.said.lost.some(({ id, ip }) => id === node.id && ip === node.pod.ip) === true;
   const primaries = nodes.filter(({ of }) => of === null);
   const isHolder = ({ slots }: Node) => countOf(slots) > 0;
-  // One that is just joining has yet to hear of them.
+  // Excludes joining nodes, which have not learned the slot map yet.
   const serving = living.filter((node) => isHolder(node) || nodes.some(({ id }) => id === node.of));
   const known = new Set(nodes.map(({ id }) => shortId(id)));
   const claimed = nodes.flatMap(({ slots }) => slots);
@@ -92,7 +91,7 @@ export function ringOf(world: Seen): Ring {
   return {
     nodes,
     anchor,
-    // One that it misses where it is comes back by itself.
+    // A node whose current address the anchor knows reconnects by itself.
     apart: living.filter(
       (node) => node !== anchor && !node.pod.deleting && !reached.has(shortId(node.id)) && !isAt(node),
     ),
@@ -122,7 +121,7 @@ function freeBeside(claimed: Range[]): Range[] {
   return next < slotCount ? [...free, [next, slotCount - 1]] : free;
 }
 
-/** Those that answer, and those whom they miss. */
+/** The reachable nodes, plus those they report as unreachable. */
 function nodesOf(world: Seen): Node[] {
   const { facts, cluster, pods } = world;
   const answers = pods.flatMap(({ name }) => {
@@ -145,15 +144,15 @@ function nodesOf(world: Seen): Node[] {
   const missed = answers
     .flatMap(({ said }) => said.lost)
     .filter(({ id }) => !nodes.some((node) => node.id === id))
-    // Who has only heard of one that is gone knows neither its name nor its slots.
+    // A peer that knows a lost node only from gossip has neither its name nor its slots.
     .sort((a, b) => Number(a.name === shortId(a.id)) - Number(b.name === shortId(b.id)));
-  /** Whose member has begun anew, without its data and with another id, never comes back. */
+  /** A node never returns once its member has restarted empty with a new ID. */
   const isSucceeded = (name: string) => answers.some((answer) => answer.name === name);
   for (const { id, name, of, slots, isFailed } of missed) {
     const before = nodes.find((node) => node.id === id);
     const place = isSucceeded(name) ? { number: undefined, pod: undefined, claim: undefined } : placed(name);
     if (!before) nodes.push({ id, name, of, slots, isFailed, said: undefined, ...place });
-    // Who has heard of a successor counts: by then the one that failed has no slots any more.
+    // Prefer the peer that has seen the failover, after which the failed node owns no slots.
     else if (isFailed && name === before.name && countOf(slots) < countOf(before.slots))
       Object.assign(before, { slots, isFailed });
     else before.isFailed ||= isFailed;
@@ -161,7 +160,7 @@ function nodesOf(world: Seen): Node[] {
   return nodes.sort(byNumber);
 }
 
-/** Shards whose primary does not answer, and nobody who does has taken its slots yet. */
+/** Shards whose primary is unreachable and has not been failed over yet. */
 export const shardsWithoutPrimary = ({ shards }: Ring): Shard[] => {
   const served = shards.filter(({ primary }) => primary.said).flatMap(({ primary }) => primary.slots);
   return shards.filter(
@@ -169,7 +168,7 @@ export const shardsWithoutPrimary = ({ shards }: Ring): Shard[] => {
   );
 };
 
-/** Which replica of a shard goes first: one that does not follow its primary, and then the youngest. */
+/** The replica to remove first: a disconnected one, or else the newest. */
 export const leastNeeded = (replicas: Node[]): Node | undefined =>
   replicas.toSorted((a, b) => Number(hasAll(a)) - Number(hasAll(b)) || byNumber(b, a))[0];
 
@@ -177,7 +176,6 @@ const hasAll = ({ said }: Node): boolean => said?.isLinked === true;
 
 export type RedisSituation = Situation<World>;
 
-/** How many nodes a cluster of this spec has. */
 export const wantedNodes = ({ shards, replicas }: RedisSpec): number => shards * (1 + replicas);
 
 export const namesOf = (nodes: { name: string }[]): string => nodes.map(({ name }) => name).join(', ');

@@ -9,7 +9,7 @@ import { copying } from './index.ts';
 const home = await mkdtemp(join(tmpdir(), 'quorate-redis-settled-'));
 after(() => rm(home, { recursive: true, force: true }));
 
-/** The data folder of a member for which these files were fetched. */
+/** Creates a member's data directory with these backup files downloaded. */
 async function fetched(member: string, ...names: string[]): Promise<string> {
   const folder = join(home, member);
   await mkdir(join(folder, 'backup'), { recursive: true });
@@ -19,7 +19,7 @@ async function fetched(member: string, ...names: string[]): Promise<string> {
 
 const listIn = (folder: string) => readFile(join(folder, 'appendonlydir/appendonly.aof.manifest'), 'utf8');
 
-test('Redis reads the first shard last, so that its functions stay, and writes to a log of its own', async () => {
+test('a restore loads the first shard last to keep its functions, and appends to a new AOF', async () => {
   const folder = await fetched('new', 'shard-002.rdb', 'shard-001.rdb');
   assert.equal(copying.hasBegun?.(folder), false);
   await copying.settle?.(folder);
@@ -29,7 +29,7 @@ test('Redis reads the first shard last, so that its functions stay, and writes t
   assert.equal(copying.hasBegun?.(folder), true);
 });
 
-test('the data of a member that has begun stays as it is', async () => {
+test('a restore leaves existing data untouched', async () => {
   const folder = await fetched('begun', 'shard-001.rdb');
   await copying.settle?.(folder);
   const before = await listIn(folder);
@@ -39,7 +39,7 @@ test('the data of a member that has begun stays as it is', async () => {
   assert.equal(existsSync(join(folder, 'backup')), false);
 });
 
-test('a member without a share begins empty', async () => {
+test('a member with no share of the backup starts empty', async () => {
   const folder = await fetched('empty');
   await copying.settle?.(folder);
   assert.equal(copying.hasBegun?.(folder), false);

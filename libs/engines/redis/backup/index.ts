@@ -13,13 +13,12 @@ import type { Position } from '../primary/facts.ts';
 import { lastingKeys } from './rdb.ts';
 import { snapshotOf } from './snapshot.ts';
 
-/** How long a member may take to say how it is, in milliseconds. */
 const answerTimeoutMs = 5000;
 
-/** How long a replica may take to get what its primary had, in milliseconds. Then another one is copied. */
+/** How long a replica may take to catch up before another member is backed up instead. */
 const catchUpMs = 10_000;
 
-/** Where Redis keeps its data, and the list of files that it reads at its start, in that order. */
+/** The AOF directory, and the manifest that lists its files in load order. */
 const dataFolder = 'appendonlydir';
 const listName = 'appendonly.aof.manifest';
 
@@ -31,16 +30,15 @@ interface Server {
 
 interface Shard {
   primary: Server;
-  /** Follow it. */
   replicas: Server[];
 }
 
 /**
- * One snapshot of each shard, as a replica would get it. They are of different moments, but none is of a moment before the
- * copy began, and none is taken where slots move meanwhile: then a key might be in two of them, or in none.
+ * Takes one RDB snapshot per shard. The snapshots are from different times, but none predates the start of the backup.
+ * Slot migration fails the backup, because a key could end up in two snapshots or in none.
  */
 export const copying: Copying = {
-  // It has the keys of all shards, and is to keep them.
+  // This one member holds the keys of all shards and must not evict any.
   smallest: { shards: 1, replicas: 0, config: { 'maxmemory-policy': 'noeviction' } },
 
   async copy(hosts, access) {
@@ -70,8 +68,8 @@ export const copying: Copying = {
   hasBegun: (folder) => existsSync(join(folder, dataFolder)),
 
   /**
-   * Redis reads a snapshot where it expects its log of writes, and several one after another. Each has the functions of its shard,
-   * which stand for all: they go before the next is read, so that those of the first shard stay.
+   * Redis loads RDB files that the AOF manifest lists, in order. Each file has its own copy of the functions, so they
+   * are flushed between files. Those of the first shard remain.
    */
   async settle(folder) {
     const [fetched, data] = [join(folder, 'backup'), join(folder, dataFolder)];
@@ -94,7 +92,7 @@ const forgetFunctions = '*2\r\n$8\r\nFUNCTION\r\n$5\r\nFLUSH\r\n';
 
 const slotsOf = ({ primary }: Shard): string => JSON.stringify(primary.said.slots);
 
-/** The shards by what these members say, in the order of their slots. Rejects where any is missing, or slots are being moved. */
+/** The shards in slot order. Rejects if a shard is missing or slots are migrating. */
 async function shardsAt(hosts: string[], access: Access): Promise<Shard[]> {
   const asked = await Promise.allSettled(
     hosts.map((host) => at(host, access, (node) => serverAt(host, node))),
@@ -106,7 +104,7 @@ async function shardsAt(hosts: string[], access: Access): Promise<Shard[]> {
   const count = countOf(primaries.flatMap(({ said }) => said.slots));
   if (count !== slotCount || servers.some(({ said }) => said.moving.length > 0)) {
     const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
-    const found = `primaries that answer have ${count} of ${slotCount} slots, or some are being moved`;
+    const found = `reachable primaries own ${count} of ${slotCount} slots, or slots are migrating`;
     throw redisError('REDIS_NOT_COPIED', [found, ...why].join('; '));
   }
   return primaries.map((primary) => ({
@@ -138,11 +136,11 @@ async function at<Result>(
   }
 }
 
-/** The snapshot of the shard that has just these slots, before and after. */
+/** Streams a shard's snapshot, and checks before and after that the shard owns exactly these slots. */
 async function* copyOf(slots: string, hosts: string[], access: Access): AsyncGenerator<Buffer> {
   const find = async () => {
     const shard = (await shardsAt(hosts, access)).find((each) => slotsOf(each) === slots);
-    if (!shard) throw redisError('REDIS_NOT_COPIED', 'slots have moved since the backup began');
+    if (!shard) throw redisError('REDIS_NOT_COPIED', 'slots have migrated since the backup started');
     return shard;
   };
   const source = await spareOf(await find(), access);
@@ -152,7 +150,7 @@ async function* copyOf(slots: string, hosts: string[], access: Access): AsyncGen
     throw redisError('REDIS_NOT_COPIED', `${source.host} has left its shard`);
 }
 
-/** The blocks of a snapshot. Tells how many keys it has that never expire. */
+/** Passes a snapshot through, and reports its number of keys without a TTL. */
 async function* counting(
   blocks: AsyncIterable<Buffer>,
   tell: (keys: number | null) => void,
@@ -169,7 +167,7 @@ async function* counting(
   }
 }
 
-/** A replica that has all that its primary had a moment ago; that one itself, where there is none. */
+/** A replica that has caught up, or the primary if there is none. */
 async function spareOf({ primary, replicas }: Shard, access: Access): Promise<Server> {
   for (const replica of replicas) {
     const endMs = performance.now() + catchUpMs;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { lastingKeys } from './rdb.ts';
 
-/** As Redis 7.0.15 has written it: 102 keys, one of which expires, and a function. */
+/** Written by Redis 7.0.15: 102 keys, one of them with a TTL, and a function. */
 const head = Buffer.from(
   [
     ...[
@@ -16,13 +16,13 @@ const head = Buffer.from(
   'hex',
 );
 
-test('a snapshot says at its head how many keys never expire', () => {
+test('reads the number of keys without a TTL from the RDB header', () => {
   assert.equal(lastingKeys(head), 101);
   assert.equal(lastingKeys(head.subarray(0, 9)), undefined);
   assert.equal(lastingKeys(head.subarray(0, -3)), undefined);
 });
 
-test('an empty one has none, and one of another kind does not say', () => {
+test('an empty RDB has no keys, and an unknown format gives no count', () => {
   assert.equal(lastingKeys(Buffer.from('REDIS0010\xff', 'latin1')), 0);
   assert.equal(lastingKeys(Buffer.from('REDIS0010\xf7', 'latin1')), null);
 });

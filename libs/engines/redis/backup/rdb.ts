@@ -1,23 +1,23 @@
-/** What a snapshot of Redis says before its first key, in its own format (RDB: rdb.c there). Pure. */
+/** Parses an RDB file up to its first key (see rdb.c in Redis). */
 
-/** Functions of users stand there, too. Longer ones are not waited for, in bytes. */
+/** In bytes. The header includes user functions, so it can be of any size. */
 const longestHead = 1 << 20;
 
-/** What each field there consists of: texts and numbers. */
+/** Operands by opcode: `t` is a string, `n` a number. */
 const fields = new Map([
-  // Something about itself.
+  // Auxiliary field.
   [0xfa, 'tt'],
-  // A library of functions.
+  // Function library.
   [0xf5, 't'],
-  // The number of the database that follows.
+  // Database selector.
   [0xfe, 'n'],
 ]);
 const sizes = 0xfb;
 const end = 0xff;
 
 /**
- * How many keys its first database has that never expire: others may be gone before anybody looks. `undefined`: that is still to be
- * read. `null`: it does not say.
+ * Counts the keys without a TTL in the first database. Other keys may expire before they are verified. Returns
+ * `undefined` if more bytes are needed, and `null` if the header has no count.
  */
 export function lastingKeys(head: Buffer): number | null | undefined {
   try {
@@ -28,9 +28,9 @@ export function lastingKeys(head: Buffer): number | null | undefined {
   }
 }
 
-/** Throws a RangeError where the rest is missing. */
+/** Throws a RangeError if the header is incomplete. */
 function readHead(head: Buffer): number | null {
-  // Its name and the number of its format come first.
+  // Skip the magic string and the format version.
   let place = 9;
   const read = (bytes: number): number => {
     place += bytes;
@@ -41,7 +41,7 @@ function readHead(head: Buffer): number | null {
     if (first < 0x40) return first;
     if (first < 0x80) return ((first & 0x3f) << 8) | read(1);
     if (first === 0x80) return read(4);
-    // Of a text, these say that it is a number of so many bytes, or packed.
+    // Special string encodings: an integer of this many bytes, or compressed.
     if (first !== 0xc3) return 1 << (first & 0x3f);
     const packed = number();
     number();

@@ -7,21 +7,21 @@ import { redisError } from '../errors.ts';
 import { fieldOf } from '../facts.ts';
 import { portFor } from '../ports.ts';
 
-/** A server says something at least once a second while it works for a replica. After so long it has broken off, in milliseconds. */
+/** During a sync the server sends something at least once a second, so a longer silence means a dead connection. */
 const silentMs = 30_000;
 
-/** How long a server may go on saving for somebody else, in milliseconds. */
+/** How long to wait for other BGSAVEs to finish. */
 const busyMs = 10 * 60_000;
 
 /**
- * All that a server has, as one file of its own format (RDB), of a moment after this was called. It is asked for as a replica asks,
- * so nothing of the server's files has to be reached. Fails where it is not whole.
+ * Streams an RDB snapshot taken after this call. It uses the replication protocol, so it needs no access to the
+ * server's files. Fails if the snapshot is truncated.
  */
 export async function* snapshotOf(host: string, { password, tls, signal }: Access): AsyncGenerator<Buffer> {
   const place = { host, port: portFor(tls !== undefined) };
   const connection = tls ? connectTls({ ...place, ca: tls.authority, servername: host }) : connect(place);
   const socket = addAbortSignal(signal, connection);
-  socket.on('timeout', () => socket.destroy(redisError('REDIS_UNREACHABLE', `${host} says nothing`)));
+  socket.on('timeout', () => socket.destroy(redisError('REDIS_UNREACHABLE', `${host} does not respond`)));
   const answers = read(socket, host);
   const send = (...words: string[]) =>
     socket.write(
@@ -32,16 +32,17 @@ export async function* snapshotOf(host: string, { password, tls, signal }: Acces
       send('AUTH', password);
       await answers.line();
     }
-    // Then it keeps no writes for us that come meanwhile, and counts us as no copy.
+    // With rdb-only, the server buffers no writes for this connection and does not count it as a replica.
     send('REPLCONF', 'rdb-only', '1');
     await answers.line();
-    // It would give us what it is writing for somebody else, and that may have begun before us.
+    // SYNC would reuse a running BGSAVE, which may predate this backup.
     for (const endMs = performance.now() + busyMs; ; await sleep(500, undefined, { signal })) {
       send('INFO', 'persistence');
       const info: Buffer[] = [];
       for await (const block of answers.bytes(await answers.length())) info.push(block);
       if (fieldOf(Buffer.concat(info).toString(), 'rdb_bgsave_in_progress') === '0') break;
-      if (performance.now() > endMs) throw redisError('REDIS_NOT_COPIED', `${host} is saving all the time`);
+      if (performance.now() > endMs)
+        throw redisError('REDIS_NOT_COPIED', `timed out waiting for BGSAVE to finish on ${host}`);
     }
     send('SYNC');
     yield* answers.bytes(await answers.length());
@@ -50,21 +51,20 @@ export async function* snapshotOf(host: string, { password, tls, signal }: Acces
   }
 }
 
-/** What a server answers, piece by piece. */
 function read(socket: Socket, host: string) {
   const blocks: AsyncIterator<Buffer> = socket[Symbol.asyncIterator]();
   let rest: Buffer = Buffer.alloc(0);
 
   async function more(): Promise<Buffer> {
-    // Not while whoever reads us takes his time.
+    // The timeout must not run while a slow consumer applies backpressure.
     socket.setTimeout(silentMs);
     const { done, value } = await blocks.next();
     socket.setTimeout(0);
-    if (done) throw redisError('REDIS_UNREACHABLE', `${host} broke off`);
+    if (done) throw redisError('REDIS_UNREACHABLE', `${host} closed the connection`);
     return value;
   }
 
-  /** Empty ones only say that it is still there. */
+  /** Skips empty lines, which are keepalives. */
   async function line(): Promise<string> {
     for (let end = rest.indexOf('\n'); ; end = rest.indexOf('\n')) {
       if (end < 0) {
@@ -80,11 +80,12 @@ function read(socket: Socket, host: string) {
 
   return {
     line,
-    /** Of what comes next. */
+    /** Length of the next bulk string. */
     async length(): Promise<number> {
       const text = await line();
       const count = /^\$(\d+)$/.exec(text)?.[1];
-      if (count === undefined) throw redisError('REDIS_NOT_COPIED', `${host} answers ${text.slice(0, 50)}`);
+      if (count === undefined)
+        throw redisError('REDIS_NOT_COPIED', `unexpected reply from ${host}: ${text.slice(0, 50)}`);
       return Number(count);
     },
     async *bytes(count: number): AsyncGenerator<Buffer> {

@@ -11,65 +11,57 @@ import { busPort, clientPort, portFor, tlsPort } from '../ports.ts';
 import { isHandingOver, isLoading, nobody, type Position, positionOf, serverFact } from '../primary/facts.ts';
 
 /**
- * One Redis server. Every call ends within the client's timeout and throws an error of errors.ts, or the signal's reason where
- * the signal was aborted.
+ * One Redis server. Every call finishes within the client's timeout. A failed call throws an error from errors.ts, or
+ * the signal's reason if aborted.
  */
 export interface RedisNode extends ClusterCommands, CopyCommands {
-  /** All that a pass wants to know of it. */
   look(): Promise<NodeFact>;
-  /** Takes these settings all at once, or none of them. */
+  /** Applies the settings atomically. */
   configure(settings: Map<string, string>): Promise<void>;
-  /** Takes these passwords and no other; as a replica, it comes to its primary with the first. */
+  /** Replaces the accepted passwords. The first is also used as `masterauth`. */
   authorize(passwords: Passwords): Promise<void>;
-  /** Comes to the others with TLS from now on, or without. All are told at once. */
+  /** Enables or disables TLS for connections to peers. Call it on all members at once. */
   secure(isSecure: boolean): Promise<void>;
   close(): void;
 }
 
-/** What a server does outside of a Redis Cluster, and refuses as a part of one. */
+/** Commands that Redis rejects in cluster mode. */
 export interface CopyCommands {
-  /** Takes writes from now on, whether anybody copies them or not. */
+  /** Promotes the server. It then accepts writes even without replicas. */
   lead(): Promise<void>;
-  /** Becomes a replica of the server at that address; of nobody (`null`) it takes no writes and keeps what it has. */
+  /** Replicates from that address. With `null` it detaches: it keeps its data and rejects writes. */
   copy(ip: string | null): Promise<void>;
-  /** As a primary, takes writes only while a replica copies them; or, with `false`, always. */
+  /** Sets `min-replicas-to-write` to 1 or 0. */
   needCopies(isNeeded: boolean): Promise<void>;
-  /** What it has at this moment. */
   position(): Promise<Position>;
-  /**
-   * Lets its replica at that address lead, which first gets all that it has; writes wait meanwhile. Where that takes too long, all
-   * stays as it was.
-   */
+  /** Switches over to the replica at that address. Writes pause while it catches up. On timeout, nothing changes. */
   handOver(ip: string): Promise<void>;
 }
 
-/** What a node of a Redis Cluster does, and any other server refuses. */
+/** Commands that Redis accepts only in cluster mode. */
 export interface ClusterCommands {
-  /** Makes it know the node at this address, and through it all that that one knows. Addresses only: names are refused. */
+  /** CLUSTER MEET accepts only IP addresses, not host names. */
   meet(ip: string): Promise<void>;
   /**
-   * Forgets a node for a minute; when all do so within that time, it is gone. Not an error where it is not known. Its own
-   * replicas refuse.
+   * Bans a node for a minute. It is removed if all nodes forget it within that time. An unknown node is not an error.
+   * The node's own replicas refuse.
    */
   forget(id: string): Promise<void>;
-  /** Takes slots that nobody has. */
+  /** Claims unassigned slots. */
   addSlots(ranges: Range[]): Promise<void>;
-  /** Takes slots that it finds to be another node's, without asking anybody: all others believe it. */
+  /** Claims another node's slots without consensus. All other nodes accept the claim. */
   seizeSlots(ranges: Range[]): Promise<void>;
-  /** Becomes a replica of that primary; only a node without slots can. What it had is lost. */
+  /** Becomes a replica of that primary and discards its data. The node must own no slots. */
   replicate(id: string): Promise<void>;
-  /** A replica takes over from its primary, which stops writes meanwhile: nothing is lost. It has begun when this ends. */
+  /** Starts a manual failover to this replica, without waiting for it. The primary pauses writes, so none are lost. */
   takeOver(): Promise<void>;
-  /** Opens a slot for its keys to move from here, where it is, or to here, where it is not. */
+  /** Marks a slot as MIGRATING or IMPORTING. */
   openSlot(slot: number, move: { to: string } | { from: string }): Promise<void>;
-  /** Notes whose slot it is, and closes it. */
+  /** Sets a slot's owner and clears its migration state. */
   giveSlot(slot: number, id: string): Promise<void>;
-  /** How many keys of a slot it has, whosever the slot is. */
+  /** Counts local keys in a slot, regardless of its owner. */
   countKeys(slot: number): Promise<number>;
-  /**
-   * Moves up to so many keys of a slot to the node at that address, over any that an attempt before has left there. Answers
-   * how many there were.
-   */
+  /** Migrates up to `count` keys, replacing any left by an earlier attempt. Returns the number migrated. */
   moveKeys(slot: number, ip: string, count: number): Promise<number>;
 }
 
@@ -78,15 +70,15 @@ export const tlsOptions = (tls: TrustedName | undefined) =>
 
 export type Connect = (ip: string, options: MemberOptions & { username?: string }) => RedisNode;
 
-/** For how long a node may be held up by the keys of one move, in milliseconds. */
+/** How long one MIGRATE may block a node. */
 const moveTimeoutMs = 5000;
 
-/** For how long writes may wait for a replica that is to lead, in milliseconds. It says what it has once a second. */
+/** How long a switchover may pause writes. A replica reports its offset once a second. */
 const handOverTimeoutMs = 2500;
 
-/** Connects with the first call, so it never throws; close it, or its connection keeps the process alive. */
+/** Connects lazily, so it never throws. Close it, or the connection keeps the process alive. */
 export const connectRedis: Connect = (ip, { timeoutMs, signal, username, password, tls }) => {
-  // Where it is spoken to with TLS, the others are, too.
+  // If this node is reached over TLS, so are its peers.
   const port = portFor(tls !== undefined);
   const redis = new Redis({
     ...(password !== undefined && { password, ...(username && { username }) }),
@@ -98,10 +90,10 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     commandTimeout: timeoutMs,
     retryStrategy: () => null,
     maxRetriesPerRequest: 0,
-    // A server with no connection left says so and closes. A second write would fail before that is read.
+    // At maxclients, the server sends an error and closes. A second write would fail before the error is read.
     disableClientInfo: true,
   });
-  // A refusal while it connects closes the connection, and calls hear only of that.
+  // An error reply during the handshake closes the connection, and commands see only the close.
   let refusal: Error | undefined;
   redis.on('error', (error: Error) => {
     if (error.name === 'ReplyError') refusal = error;
@@ -122,7 +114,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
     call(`CLUSTER ${words[0]}`, () => redis.call('CLUSTER', ...words)) as Promise<string>;
 
   const replication = () => call('INFO', () => redis.info('replication'));
-  /** Its next start reads in its file whether it was told to copy somebody. */
+  /** The start script reads the config file to see whether the server was a replica. */
   const noteCopying = () => call('CONFIG REWRITE', () => redis.config('REWRITE'));
   const needCopies = async (isNeeded: boolean) => {
     await call('CONFIG SET', () => redis.config('SET', 'min-replicas-to-write', isNeeded ? 1 : 0));
@@ -131,7 +123,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
 
   return {
     async look() {
-      // All at once, so that they tell of one moment. Outside of a cluster the first two are refused.
+      // Pipelined for a consistent view. The first two fail outside cluster mode.
       const ofCluster = Promise.all([cluster('NODES'), cluster('INFO')]);
       ofCluster.catch(() => undefined);
       const [info, [, value]] = await Promise.all([
@@ -144,8 +136,8 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
         ...(shown && { certificateFromMs: Date.parse(shown) }),
       };
       if (!isInCluster(info)) {
-        // Until it has read its data, it can neither lead nor copy.
-        if (isLoading(info)) throw redisError('REDIS_UNREACHABLE', `${ip} is still reading its data`);
+        // While loading, it can be neither primary nor replica.
+        if (isLoading(info)) throw redisError('REDIS_UNREACHABLE', `${ip} is still loading its data`);
         return { ...serverFact(info), ...secured };
       }
       const [nodes, clusterInfo] = await ofCluster;
@@ -191,7 +183,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
           .multi([
             ['cluster', 'DELSLOTSRANGE', ...words],
             ['cluster', 'ADDSLOTSRANGE', ...words],
-            // The newest word on a slot counts (Redis Cluster specification, "Hash slots configuration propagation").
+            // The highest epoch wins (Redis Cluster specification, "Hash slots configuration propagation").
             ['cluster', 'BUMPEPOCH'],
           ])
           .exec(),
@@ -237,7 +229,7 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
           await redis.call('ACL', 'SETUSER', user, 'on', '~*', '&*', '+@all', 'resetpass', ...taken);
       } catch {
         signal.throwIfAborted();
-        // Redis repeats in its refusal what it was given.
+        // Drop the Redis error, which echoes the passwords.
         throw redisError('REDIS_REFUSED', `ACL SETUSER on ${ip}`);
       }
     },
@@ -248,8 +240,8 @@ export const connectRedis: Connect = (ip, { timeoutMs, signal, username, passwor
         'tls-replication': value,
         'cluster-preferred-endpoint-type': isSecure ? 'hostname' : 'ip',
       };
-      // Only for another one of these, Redis 7.0 thinks again of the ports that it tells clients of itself. A node that has started
-      // since it turned to TLS announces neither.
+      // Redis 7.0 recomputes its advertised ports only when one of these changes. A node restarted since TLS was
+      // enabled sets neither.
       const announced = {
         'cluster-announce-port': clientPort,
         'cluster-announce-tls-port': isSecure ? tlsPort : 0,

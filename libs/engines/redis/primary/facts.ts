@@ -1,37 +1,36 @@
 import { fieldOf, lateReplicas, type NodeFact, roomOf, shortId, slotCount, versionOf } from '../facts.ts';
 
-/** What a server says that is in no Redis Cluster: one of a primary and its replicas. Pure. */
+/** Parses the status of a server in single-primary mode into facts. */
 
-/** Where a replica looks for its primary that is to have none: no server is there. */
+/** The REPLICAOF target of a detached replica. Nothing listens there. */
 export const nobody: [host: string, port: number] = ['127.0.0.1', 1];
 
 export interface Position {
-  /** Names the writes that it has (Redis, "replication ID"). Who leads after another begins a history of its own. */
+  /** The replication ID. A promoted server generates a new one. */
   history: string;
-  /** How far it has them, in bytes. */
   offset: number;
 }
 
 export interface Copy {
   history: string;
-  /** As in a position; `null` while there may be more at any moment. */
+  /** `null` while the offset can still advance. */
   offset: number | null;
-  /** As a primary, it takes writes only while a replica copies them. */
+  /** As a primary, it accepts writes only while a replica is connected. */
   needsCopies: boolean;
-  /** It has copied nobody for so long that its primary of before has missed it. */
+  /** It has been detached for so long that its former primary no longer counts it. */
   isApart: boolean;
 }
 
 /**
- * A primary counts its replicas once a second, and misses one that has said nothing for so long, in seconds. Where it counts
- * none, it takes no writes.
+ * `min-replicas-max-lag`. A primary counts its replicas once a second, and rejects writes if all have been silent for
+ * this long.
  */
 export const missedAfterSeconds = 3;
 
-/** A primary says something each second. One that has not for so long is taken for lost, in seconds. */
+/** A primary pings its replicas every second. After this much silence it is considered lost. */
 const lostAfterSeconds = 5;
 
-/** Of the answer to INFO. What changes while nothing happens is left out. */
+/** Parses INFO. Omits values that change in a steady state. */
 export function serverFact(info: string): NodeFact {
   const numberOf = (field: string) => Number(fieldOf(info, field) ?? -1);
   const isPrimary = fieldOf(info, 'role') === 'master';
@@ -60,21 +59,18 @@ export function serverFact(info: string): NodeFact {
       history,
       offset: isPrimary || isUp ? null : offset,
       needsCopies: fieldOf(info, 'min_slaves_good_slaves') !== undefined,
-      // Both count whole seconds, and the primary looks once in each.
+      // Both sides count whole seconds, and the primary checks once a second.
       isApart: apartSeconds > missedAfterSeconds + 2,
     },
   };
 }
 
-/** Of the answer to INFO. */
 export const positionOf = (info: string): Position => ({
   history: shortId(fieldOf(info, 'master_replid') ?? ''),
   offset: Number(fieldOf(info, 'master_repl_offset') ?? 0),
 });
 
-/** Whether it has yet to read its data, by its answer to INFO. */
 export const isLoading = (info: string): boolean => fieldOf(info, 'loading') === '1';
 
-/** Whether a primary is still letting a replica lead, by its answer to INFO. */
 export const isHandingOver = (info: string): boolean =>
   (fieldOf(info, 'master_failover_state') ?? 'no-failover') !== 'no-failover';

@@ -34,7 +34,7 @@ const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
     const likeness = groupLikeness({
       isRestored,
       disks: () => node.disks(),
-      // From then on they come to all servers, whatever they are.
+      // From then on, clients write to every server regardless of its role.
       isOpen: () => (hasOpened ||= found().length > 0),
       found: () => found()[0]?.metadata.name,
     });
@@ -63,7 +63,8 @@ const storiesOf = (isRestored: boolean): Stories<RedisSpec> => ({
   },
 });
 
-test('whatever happens, one server leads, and no write is lost that was confirmed with a copy', () =>
+test('under random faults, there is one primary and no write acknowledged by a replica is lost', () =>
   tellStories(storiesOf(false), 60));
 
-test('one that begins with a backup never leads without it', () => tellStories(storiesOf(true), 60));
+test("a restored cluster never has a primary that lacks the backup's data", () =>
+  tellStories(storiesOf(true), 60));

@@ -5,7 +5,7 @@ import { whyHandOver } from '../nodes.ts';
 import { letLead } from './steps/plan.ts';
 import { copying, isLeading, type World } from './topology.ts';
 
-/** What one primary with its replicas needs when a Kubernetes node is lost or drained. Pure. */
+/** Handles the loss or drain of a Kubernetes node in single-primary mode. */
 
 /** A failover needs every replica, because any of them may be the only one that has a write. */
 export const survives: Survives<World> = (world, lost) => {
@@ -24,7 +24,7 @@ export const switchover: Situation<World> = {
   decide(world) {
     const { primary, notes, resource } = world;
     if (!isLeading(primary) || !notes?.leader) return undefined;
-    // Nobody takes over from a primary that ends in the middle of it, and an eviction follows a cordon at once.
+    // No failover is possible if the primary stops mid-switchover, and an eviction follows a cordon immediately.
     const isSafe = primary.pod.hasPreStop || resource.replace === primary.name;
     const because = isSafe && whyHandOver(world, primary.pod);
     const [heir] = staying(world, copying(world));

@@ -35,19 +35,19 @@ import { primaryRole } from './steps/plan.ts';
 import { groupOf, isLeading, type World } from './topology.ts';
 
 /**
- * How one primary with its replicas is operated. They elect nobody: who leads, who copies it and who takes over from it is
- * decided here. No write that a replica has confirmed (`WAIT 1`) is ever lost.
+ * The runbook for single-primary mode. Redis holds no election here, so Quorate chooses the primary, attaches replicas
+ * and fails over. A write acknowledged by a replica (`WAIT 1`) is never lost.
  */
 
 const well: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, replicas }) => ({
-    message: `all well: ${primary?.name} leads, and ${replicas.length} replicas copy it`,
+    message: `healthy: ${primary?.name} is primary, with ${replicas.length} replica(s)`,
     requeueAfterMs: 10_000,
   }),
 };
 
-/** Clients find the primary by its label, as soon as it leads. */
+/** Labels the primary as soon as it is promoted, so that clients find it. */
 const found = (situations: Situation<World>[]): Situation<World>[] =>
   situations.map(({ reason, decide }) => ({
     reason,
@@ -62,8 +62,8 @@ const found = (situations: Situation<World>[]): Situation<World>[] =>
   }));
 
 /**
- * Who takes over is decided before anything is done for servers that are away: a pod may be refused for hours. But where all else
- * is done, one of them may be what is waited for.
+ * Failover comes before repairing members, because pod creation can be rejected for hours. Repairs still run while the
+ * failover waits, because it may be waiting for one of those members.
  */
 const takingOver = meanwhile<World>(primaryLost, podsMissing, correcting);
 
@@ -105,7 +105,6 @@ const runbook: Situation<World>[] = [
   ),
 ];
 
-/** Decides what to do for one primary with its replicas. Pure. */
 export const plan = planBy<RedisSpec, RedisSaid, World>({
   rules: redisRules,
   see: (world) => ({ ...withTls(inItsKind(world, 1)), ...groupOf(world) }),

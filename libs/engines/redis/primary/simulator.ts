@@ -8,60 +8,59 @@ import { isSecure } from '../tls.ts';
 import { nobody } from './facts.ts';
 
 /**
- * A primary and its replicas in small, for simulated worlds: who takes writes, who copies whom, and what becomes of writes. A
- * client writes all the time to every server that takes it, and knows what was confirmed.
+ * Simulates a primary with replicas. A client writes continuously to every server that accepts writes, and tracks which
+ * writes were acknowledged.
  */
 
-/** A primary has missed a replica that has said nothing for so long, and a replica its primary. */
+/** How long a primary or replica takes to notice that the other is silent. */
 const missedTicks = 2;
 
-/** What a server keeps on its volume. */
+/** The state on a server's volume. */
 interface Data {
-  /** The numbers of the writes that it has, in order. */
+  /** Sequence numbers, in order. */
   writes: number[];
-  /** The address of the pod in which it was told to copy somebody. */
+  /** The server's own pod IP when it was made a replica. */
   copiesAt?: string | undefined;
 }
 
 interface Server {
   process: Process;
   disk: Data;
-  /** Of this run. */
+  /** The run ID. */
   id: string;
   /** `null` as a primary. */
   follows: string | null;
   needsCopies: boolean;
   history: string;
-  /** That of whom it took over from: whoever has that need not copy everything. */
+  /** The former primary's replication ID, which allows a partial resync. */
   before?: string;
-  /** Of the writes that it has, so many are of the histories that it has copied since it started. */
+  /** Counts only writes since the process started replicating. */
   offset: number;
   isLinked: boolean;
-  /** It comes to the others with TLS. */
+  /** It connects to its peers over TLS. */
   isSecure: boolean;
-  /** When it last copied somebody, or started. */
+  /** When it last replicated, or started. */
   linkedTick: number;
-  /** As a primary: when a replica last copied it. */
+  /** Primary only: when a replica last replicated from it. */
   copiedTick: number;
 }
 
 export interface GroupLikeness extends FamiliarLikeness<RedisSaid> {
   connect: Connect;
-  /** Confirmed writes that the primary has not and another one has, and moments when two took writes. */
+  /** Reports split brain, and acknowledged writes that another member has but the primary lacks. */
   violations(): string[];
-  /** The primary takes writes, and so many replicas copy it. */
+  /** The primary accepts writes and has this many connected replicas. */
   isWhole(replicas: number): boolean;
 }
 
-/** What a backup has. */
+/** The write contained in the backup. */
 const keptWrite = 0;
 
 interface Surroundings {
-  /** It begins with a backup. */
   isRestored?: boolean;
-  /** What the volumes keep that are there to stay. */
+  /** The contents of the volumes that are not being deleted. */
   disks?(): Map<string, Disk>;
-  /** Whether clients come. */
+  /** Whether clients are writing. */
   isOpen?(): boolean;
   /** The member that clients find as the primary. */
   found?(): string | undefined;
@@ -95,7 +94,7 @@ export function groupLikeness({
       const isOlder = primary !== undefined && majorOf(server) < majorOf(primary);
       const isKnown = server.history === primary?.history || server.history === primary?.before;
       if (primary?.follows !== null || (isOlder && !isKnown)) {
-        // One that is frozen is missed after a while only.
+        // A frozen primary is noticed only after a timeout.
         const isFrozen = [...servers.values()].some(
           (each) => each.process.ip === server.follows && !isUp(each),
         );
@@ -113,23 +112,23 @@ export function groupLikeness({
     Object.assign(copy, { offset, history, isLinked: true, linkedTick: ticks });
   }
 
-  /** Each server that takes writes gets one. One of its replicas has it at once, the others later. */
+  /** Sends one write to each writable server. One replica receives it immediately, the others later. */
   function write(): void {
     const taking = up().filter(takesWrites);
     if (taking.length > 1)
-      violations.push(`${taking.map(({ process }) => process.name).join(' and ')} take writes`);
+      violations.push(`${taking.map(({ process }) => process.name).join(' and ')} accept writes`);
     for (const primary of taking) {
       const number = ++given;
       primary.disk.writes.push(number);
       primary.offset += 1;
       const copies = copiesOf(primary);
       copies.forEach((copy, index) => {
-        // Every third write finds one of them behind.
+        // One replica lags on every third write.
         if (copies.length > 1 && (number + index) % 3 === 0 && ticks % 2 === 0) return;
         copyAll(copy, primary);
         confirmed.add(number);
       });
-      // Where nobody copies it on purpose, nobody else may take over either.
+      // A primary that deliberately runs without replicas must not be failed over, so its writes count too.
       if (!primary.needsCopies) confirmed.add(number);
       for (const lost of lostBy(primary)) violations.push(lost);
     }
@@ -142,10 +141,12 @@ export function groupLikeness({
     );
     const elsewhere = new Set(kept);
     const lost = [...confirmed].filter((number) => !has.has(number));
-    // What no volume has any more is nobody's fault, and not to be found again.
+    // A write that survives on no volume is unrecoverable, and not a violation.
     for (const number of lost) confirmed.delete(number);
     const found = lost.filter((number) => number === keptWrite || elsewhere.has(number));
-    return found.length > 0 ? [`${process.name} leads without the confirmed writes ${found.join(', ')}`] : [];
+    return found.length > 0
+      ? [`primary ${process.name} lacks the acknowledged writes ${found.join(', ')}`]
+      : [];
   }
 
   const factOf = (server: Server): NodeFact => {
@@ -253,7 +254,7 @@ export function groupLikeness({
       const data = disk['data'] as Data;
       const said = disk['said'] as NodeFact | undefined;
       delete disk['said'];
-      // As its pod's script does.
+      // Mirrors the pod's start script.
       const primary = up().find((each) => each.process.name === foundPrimary());
       if (data.copiesAt === process.ip && primary) primary.needsCopies = false;
       data.copiesAt = undefined;
@@ -290,7 +291,7 @@ export function groupLikeness({
   };
 }
 
-/** Whether the first one has a port for the other. */
+/** Whether the first server listens on the port that the second one uses. */
 const hears = ({ process: { tls } }: Server, other: Server): boolean =>
   other.isSecure ? tls !== undefined : tls?.members?.isOnly !== true;
 

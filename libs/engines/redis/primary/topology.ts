@@ -6,35 +6,34 @@ import { isLiving, type LivingNode, type Node, type Ring, type World as RingWorl
 import { type Copy, nobody } from './facts.ts';
 
 /**
- * A primary and its replicas, put together from what all servers said and from the notes, which say who is to lead. It is seen as
- * a ring of one shard, so that what is true of any shard is written once. Pure.
+ * The single-primary topology, built from member status and the stored primary. It is modelled as a one-shard ring to
+ * share code with cluster mode.
  */
 
 export type Leader = NonNullable<Notes['leader']>;
 
-/** A server that answers. */
+/** A reachable server. */
 export type Server = LivingNode & { said: { copy: Copy } };
 
 export interface World extends RingWorld {
-  /** Who is to lead, by the notes; `undefined` where they name nobody, or its data is gone for good. */
+  /** The stored primary. `undefined` if there is none, or its data is permanently lost. */
   primary: Node | undefined;
-  /** All others. */
   replicas: Node[];
 }
 
 export const isServer = (node: Node | undefined): node is Server =>
   node !== undefined && isLiving(node) && node.said.copy !== undefined;
 
-/** It takes writes, by its own word. */
+/** The server reports itself as primary. */
 export const isLeading = (node: Node | undefined): node is Server => isServer(node) && node.said.of === null;
 
-/** It looks for its primary there. */
+/** The first node is configured to replicate from the second. */
 export const follows = ({ said }: Node, { pod }: Node): boolean =>
   said?.follows != null && said.follows === pod?.ip;
 
 export const followsNobody = ({ said }: Node): boolean => said?.follows === nobody[0];
 
-/** Who hears the primary that does not answer us. */
+/** A replica that is still connected to a primary that Quorate cannot reach. */
 export const heardBy = (primary: Node | undefined, replicas: Node[]): Node | undefined =>
   primary && !primary.said
     ? replicas.find((node) => node.said?.isLinked && follows(node, primary))
@@ -56,7 +55,7 @@ export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; r
   );
   const primary = found.find(({ claim }) => claim !== undefined && claim.uid === leader?.claim);
   const replicas = found.filter((node) => node !== primary);
-  // Whatever it says itself: until it copies the one that is to lead, it is of no use.
+  // Ignore the reported role: a member is only useful once it replicates from the stored primary.
   for (const node of replicas) node.of = primary?.id ?? '';
   const ring: Ring = {
     nodes: found,
@@ -67,13 +66,13 @@ export function groupOf(world: Seen): { ring: Ring; primary: Node | undefined; r
     isAgreed: true,
     hidden: 0,
     shards: primary ? [{ primary, replicas }] : [],
-    // One that does not answer us may well serve.
+    // A primary that Quorate cannot reach may still be available.
     isWhole: isLeading(primary) || heardBy(primary, replicas) !== undefined,
   };
   return { ring, primary, replicas };
 }
 
-/** Those that copy the primary and will go on doing so. */
+/** Connected replicas that are not about to stop. */
 export const copying = ({ primary, replicas }: World): Server[] =>
   replicas
     .filter(isServer)

@@ -3,38 +3,37 @@ import type { Process } from '../../../members/simulator/node.ts';
 import { slotCount } from '../facts.ts';
 import type { slotTable } from './slots.ts';
 
-/** What nodes of the likeness have, and a client that writes all the time. */
+/** Simulated node state, and a client that writes continuously. */
 
-/** What a node keeps on its volume. */
+/** The state on a node's volume. */
 export interface State {
   id: string;
   name: string;
   of: string | null;
-  /** Where it looks for its primary. */
+  /** The address it uses for its primary. */
   follows: string | null;
-  /** Where it last reached the others. */
+  /** The last known address of each peer. */
   peers: Record<string, { ip: string; name: string }>;
-  /** Whom it does not let in again, and until when. */
+  /** Banned node IDs, with the tick at which each ban expires. */
   forgotten: Record<string, number>;
   keys: Record<number, number>;
-  /** Slots that it took because it began with their keys, while it knows no other node. */
+  /** Slots claimed for restored keys, before it has met any other node. */
   claimed: number[];
-  /** The slots that are open at this end. */
+  /** Slots that it is migrating or importing. */
   moving: Record<number, { from?: string; to?: string }>;
 }
 
 export interface Node {
   process: Process;
   state: State;
-  /** It comes to the others with TLS, and hears only those that do. */
+  /** It uses TLS with peers, and only reaches peers that do too. */
   isSecure: boolean;
-  /** It follows its primary. */
+  /** The replication link is up. */
   isLinked: boolean;
-  /** When it last did, since it started. */
+  /** When the link was last up in this run. */
   linkedTick: number | undefined;
 }
 
-/** What one keeps that has just begun. */
 export const newNode = (id: string, name: string, keys: State['keys'] = {}): State => ({
   id,
   name,
@@ -47,10 +46,10 @@ export const newNode = (id: string, name: string, keys: State['keys'] = {}): Sta
   claimed: Object.keys(keys).map(Number),
 });
 
-/** How often each counter was raised in a backup. */
+/** The value of each counter in a backup. */
 const keptCount = 1000;
 
-/** The keys that a member has of a backup of so many shards. */
+/** A member's share of the keys in a backup. */
 export function keysOf(shards: number, share: Share | undefined): Record<number, number> {
   if (!share) return {};
   const own = shareOf(
@@ -61,24 +60,24 @@ export function keysOf(shards: number, share: Share | undefined): Record<number,
   return Object.fromEntries(probes.filter(isOwn).map((slot) => [slot, keptCount]));
 }
 
-/** The slots whose keys are looked at. */
+/** The slots that the client writes to and verifies. */
 const probes = Array.from({ length: 16 }, (_, index) => index * (slotCount / 16) + 7);
 
 interface Seen {
   slots: ReturnType<typeof slotTable>;
-  /** A node that runs. */
+  /** Finds only running nodes. */
   byId(id: string | null | undefined): Node | undefined;
   nodes(): Node[];
-  /** It began with a backup: what that had is there as soon as anybody is served. */
+  /** The backup's keys must be present as soon as any client is served. */
   isRestored: boolean;
 }
 
-/** Raises a counter in each of some slots, and knows how often it did. */
+/** Increments one counter per probed slot, and tracks the expected values. */
 export function simulatedClient({ slots, byId, nodes, isRestored }: Seen) {
   const least = isRestored ? keptCount : 0;
   const written: Record<number, number> = {};
 
-  /** Who answers for a key: its owner, or, where that has moved it on, the other end of its move. */
+  /** The slot's owner, or the migration target if the key has already moved. */
   function serving(slot: number): Node | undefined {
     const owner = byId(slots.ownerOf(slot));
     const to = owner?.state.moving[slot]?.to;
@@ -95,13 +94,13 @@ export function simulatedClient({ slots, byId, nodes, isRestored }: Seen) {
         const node = serving(slot);
         if (!node) continue;
         const count = (node.state.keys[slot] ?? 0) + 1;
-        // Where its key is at another end that nobody points to, the client waits.
+        // The client waits if the key is on a node that no redirect points to.
         if (count < Math.min(written[slot] ?? 0, newest(slot))) continue;
         written[slot] = count;
         node.state.keys[slot] = count;
       }
     },
-    /** Where who answers has less than was written and anybody still has. An open slot is whole when its move is done. */
+    /** Keys served with a stale value although a newer one survives. Migrating slots are skipped. */
     lostKeys: () =>
       probes.flatMap((slot) => {
         const has = serving(slot)?.state.keys[slot] ?? 0;

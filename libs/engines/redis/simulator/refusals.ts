@@ -1,6 +1,6 @@
 import { redisError } from '../errors.ts';
 
-/** Commands that a server refuses as what it is. */
+/** Stubs for the commands that a server rejects in its mode. */
 export const refusing = <Name extends string>(
   why: string,
   ...names: Name[]

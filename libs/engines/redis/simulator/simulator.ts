@@ -9,43 +9,42 @@ import { refuse, slotCommands } from './slot-commands.ts';
 import { slotTable } from './slots.ts';
 
 /**
- * A Redis Cluster in small, for simulated worlds: who knows whom and reaches them, who has which slots, who copies whom, and
- * what becomes of keys. Keys are a few counters, each in a slot of its own, that a client raises all the time; a replica that
- * is linked has them at once.
+ * Simulates a Redis Cluster: gossip, slot ownership, replication and keys. The keys are a few counters, one per slot,
+ * that a client increments continuously. Connected replicas receive writes immediately.
  */
 
-/** A primary that is away for so long has its successor elected: 8 s. */
+/** Failover delay: 8 s. */
 const electionTicks = 16;
 const forgetTicks = 120;
-/** For so long a replica without its primary is elected: 60 s. */
+/** How long a disconnected replica stays eligible for failover: 60 s. */
 const electableTicks = 120;
 
 export interface RedisLikeness extends FamiliarLikeness<RedisSaid> {
   connect: Connect;
-  /** Keys that were lost: their owner has less than was written. And slots that were given to somebody who never took them. */
+  /** Reports lost writes, and slots assigned to a node that never claimed them. */
   violations(): string[];
-  /** The ids of primaries with slots, and whether all slots are served. */
+  /** The IDs of the primaries that own slots. */
   owners(): string[];
   isWhole(): boolean;
 }
 
-/** `backupShards`: where it begins with a backup, how many shards that is of. */
+/** `backupShards`: the number of shards in the backup to restore from, if any. */
 export function redisLikeness(backupShards = 0): RedisLikeness {
   const nodes = new Map<string, Node>();
   const slots = slotTable();
   const missedTicks = new Map<string, number>();
-  /** Who took over from whom. */
+  /** Maps a former primary to its replacement. */
   const successors = new Map<string, string>();
-  /** What nodes still say that have yet to hear of a change. */
+  /** The stale status of nodes that have not yet learned of a change. */
   const outdated = new Map<string, Partial<NodeFact>>();
   const violations: string[] = [];
-  /** What was last known of nodes that are gone. */
+  /** The last known state of each node, including those that are gone. */
   const known = new Map<string, State>();
   let given = 0;
   let ticks = 0;
   let takeovers = 0;
 
-  /** None that a node was observed with. */
+  /** Skips the IDs of observed nodes. */
   function nextId(): string {
     const id = `id${String(++given).padStart(8, '0')}`;
     return known.has(id) ? nextId() : id;
@@ -69,15 +68,14 @@ export function redisLikeness(backupShards = 0): RedisLikeness {
   function introduce(one: Node, other: Node): void {
     const { state, process } = other;
     if ((one.state.forgotten[state.id] ?? 0) > ticks) return;
-    // What it hears from others does not lead it to its primary.
+    // Only direct contact updates the primary's address. Gossip does not.
     if (one.state.of === state.id && one.state.peers[state.id]?.ip !== process.ip)
       one.state.follows = process.ip;
     one.state.peers[state.id] = { ip: process.ip, name: state.name };
   }
 
   /**
-   * Whoever meets others has the slots of the keys that it began with, unless one of them knows another owner: then it drops
-   * these keys.
+   * On joining, a node keeps the slots of its restored keys. If a peer knows another owner, the node drops those keys.
    */
   function settleClaims(node: Node): void {
     const { state } = node;
@@ -100,7 +98,7 @@ export function redisLikeness(backupShards = 0): RedisLikeness {
           const isBanned = (one.state.forgotten[id] ?? 0) > ticks;
           if (id === one.state.id || isBanned) continue;
           const third = byId(id);
-          // Of one that it does not reach, it believes the address of who does.
+          // For an unreachable node, it adopts the address from a peer that reaches it.
           const isNews = third !== undefined && !reaches(one, third) && reaches(other, third);
           if (isNews || one.state.peers[id] === undefined) one.state.peers[id] = { ...peer };
         }
@@ -133,12 +131,12 @@ export function redisLikeness(backupShards = 0): RedisLikeness {
     successors.delete(heir.state.id);
     for (const { state } of nodes.values()) {
       if (state === heir.state || state.of !== before) continue;
-      // A replica has no open slots, and its heir has never heard of them.
+      // A replica has no migrating slots, and the new primary never knew of them.
       Object.assign(state, { of: heir.state.id, follows: heir.process.ip, moving: {} });
     }
   }
 
-  /** A primary that comes back has no slots any more, and copies its successor. Until then it is one without slots. */
+  /** A former primary returns without slots, and then replicates from its replacement. */
   function follow(): void {
     for (const { state } of up()) {
       const heir = byId(successors.get(state.id));
@@ -148,7 +146,7 @@ export function redisLikeness(backupShards = 0): RedisLikeness {
     }
   }
 
-  /** An older version can follow a newer one as long as it need not copy everything. */
+  /** An older version can replicate from a newer one until it needs a full sync. */
   const mayCopy = (replica: Node, primary: Node) => majorOf(replica) >= majorOf(primary);
 
   function replicate(): void {
@@ -233,7 +231,7 @@ export function redisLikeness(backupShards = 0): RedisLikeness {
       async replicate(id) {
         const node = await found();
         const { state } = node;
-        // A primary that lost its slots copies its successor from the moment it hears of it.
+        // A primary that lost its slots becomes a replica of its replacement as soon as it learns of that.
         follow();
         const isEmpty = slots.of(state.id).length === 0 && Object.keys(state.keys).length === 0;
         if (state.of === null && !isEmpty) throw refuse('to set a master the node must be empty');
@@ -244,12 +242,12 @@ export function redisLikeness(backupShards = 0): RedisLikeness {
         const node = await found();
         const before = byId(node.state.of);
         if (!before) throw refuse('its master is down');
-        // One of them has heard of it when they are asked, and the other has not.
+        // At the next poll, only one of the two knows of the failover.
         const unaware = ++takeovers % 2 ? before : node;
         const { of, slots: own, isLinked, follows } = factOf(unaware);
         outdated.set(unaware.state.id, { of, slots: own, isLinked, follows });
         promote(node, before.state.id);
-        // It has all but the last moments, and need not copy everything.
+        // The old primary is nearly current and needs no full sync.
         Object.assign(before, { isLinked: true, linkedTick: ticks });
       },
       ...slotCommands({ slots, found, known, up, violations }),
@@ -280,7 +278,7 @@ export function redisLikeness(backupShards = 0): RedisLikeness {
       };
       nodes.set(name, node);
       if (disk['isAdopted'] === undefined) return undefined;
-      // It runs already, and all who know it reach it.
+      // It is already running, and reachable by all its peers.
       delete disk['isAdopted'];
       Object.assign(node, { isLinked: true, linkedTick: ticks });
       for (const other of nodes.values()) {

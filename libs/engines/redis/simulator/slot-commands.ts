@@ -4,15 +4,15 @@ import { redisError } from '../errors.ts';
 import type { Node, State } from './keys.ts';
 import type { slotTable } from './slots.ts';
 
-/** What a node of the likeness does with slots and their keys when it is told to. */
+/** The slot and key commands of a simulated node. */
 
 export const refuse = (why: string) => redisError('REDIS_REFUSED', why);
 
 interface Told {
   slots: ReturnType<typeof slotTable>;
-  /** The node that is told. */
+  /** The node that receives the command. */
   found(): Promise<Node>;
-  /** What is known of every node that ever was. */
+  /** The state of every node that has ever existed. */
   known: Map<string, State>;
   up(): Node[];
   violations: string[];
@@ -49,13 +49,13 @@ export function slotCommands({ slots, found, known, up, violations }: Told): Slo
       if (state.of !== null) throw refuse('Please use SETSLOT only with masters');
       if (slots.ownerOf(slot) === state.id && id !== state.id && state.keys[slot] !== undefined)
         throw refuse(`Can't assign hashslot ${slot} while I still hold keys for this hash slot`);
-      // Whoever is told so believes it, and the others do not.
+      // Only this node would believe the assignment.
       if (id !== state.id && slots.ownerOf(slot) !== id)
         violations.push(
-          `${state.name} is told that slot ${slot} is of ${known.get(id)?.name}, which never took it`,
+          `${state.name} was told to assign slot ${slot} to ${known.get(id)?.name}, which never claimed it`,
         );
       slots.give(slot, slot, id);
-      // An end that is told nothing keeps the slot open.
+      // The other side keeps its migration state until it gets SETSLOT too.
       delete state.moving[slot];
     },
     countKeys: async (slot) => ((await found()).state.keys[slot] === undefined ? 0 : 1),

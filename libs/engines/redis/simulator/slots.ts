@@ -1,5 +1,5 @@
 import { countOf, type Range, slotCount } from '../facts.ts';
-/** Whose each slot is. What follows from it is worked out once after a change. */
+/** Slot ownership. The derived ranges are cached until the next change. */
 export function slotTable() {
   const owner: (string | undefined)[] = new Array(slotCount).fill(undefined);
   let ranges: Map<string, Range[]> | undefined;

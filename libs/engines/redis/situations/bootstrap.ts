@@ -6,9 +6,9 @@ import { createMember } from '../../../members/steps/plan.ts';
 import { countOf, slotCount } from '../facts.ts';
 import { assignSlots, fillSlots, meet, spreadSlots } from '../steps/plan.ts';
 import { isLiving, type LivingNode, namesOf, type RedisSituation, type World } from '../topology.ts';
-/** How a cluster begins, and how its nodes find each other. */
+/** Bootstrap and node discovery. */
 
-/** A pod for each member that has its data, and while the cluster has not formed, for each that it begins with. */
+/** Creates a pod for every member with a PVC and, during bootstrap, for every initial member. */
 export const podsMissing: RedisSituation = {
   reason: 'PodsMissing',
   decide(world) {
@@ -19,7 +19,7 @@ export const podsMissing: RedisSituation = {
       .filter((number) => !podOf(world, number) && !isGoing(world, number))
       .sort((a, b) => a - b);
     if (missing.length === 0) return undefined;
-    const why = notes?.formed ? 'its claim keeps its data, so it returns' : 'the cluster begins with it';
+    const why = notes?.formed ? 'recreating on the existing PVC' : 'bootstrapping the cluster';
     return {
       message: `${missing.length} nodes have no pod: ${why}`,
       steps: missing.flatMap((number) => createMember(world, number, undefined, why)),
@@ -31,29 +31,29 @@ const isGoing = ({ claims, cluster }: World, number: number): boolean =>
   claims.some(({ name, deleting }) => name === `${cluster.name}-${number}` && deleting);
 
 /**
- * A backup is dealt out over one node of each shard: they have its keys before they know each other, and take the slots of
- * these. Replicas come when the cluster has formed.
+ * A backup is restored onto one node per shard. These nodes load their keys before they meet, and claim the matching
+ * slots. Replicas are added after bootstrap.
  */
 export const notBegun = notBegunWith<World>(({ spec, template, resource }) =>
   resource.origin ? spec.shards : template.members,
 );
 
 /**
- * Who comes anew with its share of a backup is not to meet anybody who still knows the one before: that one's slots would count,
- * and it would drop its keys.
+ * A node recreated during a restore must not meet a peer that still knows its predecessor. The predecessor's slot
+ * claims would win, and the node would drop its keys.
  */
 function isTooEarly({ resource, notes, ring }: World): boolean {
   if (!resource.origin || !notes || notes.formed) return false;
   return ring.nodes.filter(isLiving).length < notes.seeds || ring.nodes.some((node) => !isLiving(node));
 }
 
-/** Nodes that are new, or whose addresses have all changed at once, so that they would never find each other. */
+/** New nodes need CLUSTER MEET. So do nodes whose addresses have all changed at once. */
 export const apart: RedisSituation = {
   reason: 'NodesApart',
   decide(world) {
     const { ring } = world;
     if (ring.apart.length === 0 || isTooEarly(world)) return undefined;
-    const why = `${namesOf(ring.apart)}: made known to ${ring.anchor?.name}, and through it to all others`;
+    const why = `${namesOf(ring.apart)}: joining the cluster through ${ring.anchor?.name}`;
     return {
       message: why,
       about: ring.apart.map(({ name }) => name),
@@ -68,36 +68,36 @@ export const forming: RedisSituation = {
   decide(world) {
     const { notes, ring, spec, resource } = world;
     if (!notes || notes.formed) return undefined;
-    // Whatever one gets that is about to go is lost with it.
+    // Slots given to a terminating pod would be lost with it.
     const living = ring.nodes.filter(isLiving).filter(({ pod }) => !pod.deleting);
     const waits = { requeueAfterMs: 500 };
     if (living.length < notes.seeds)
       return {
-        message: `${living.length} of ${notes.seeds} nodes answer`,
+        message: `${living.length} of ${notes.seeds} nodes respond`,
         steps: mendServices(world, false),
         ...waits,
       };
     if (countOf(ring.free) === slotCount) {
-      const why = `all slots are spread over ${spec.shards} primaries`;
+      const why = `distributing all slots across ${spec.shards} primaries`;
       return { message: why, steps: [spreadSlots(apartFromEachOther(living, spec.shards), why)], ...waits };
     }
     if (resource.origin && ring.free.length > 0) {
-      const why = 'slots of which the backup has no key are given to who has those beside them';
+      const why = 'assigning slots with no keys in the backup to the owners of adjacent slots';
       return { message: why, steps: [fillSlots(living, ring.free, why)], ...waits };
     }
     const heir = ring.idle.filter(isLiving).find(({ of }) => of === null);
     if (ring.free.length > 0 && heir) {
-      const why = `${heir.name}: gets the slots of a node that went before the cluster had formed`;
+      const why = `${heir.name}: taking the slots of a node that was lost during bootstrap`;
       return { message: why, steps: [assignSlots([heir], [ring.free], why)], ...waits };
     }
-    if (!ring.isWhole) return { message: 'waiting until all nodes find all slots served', ...waits };
-    const why = `the cluster has formed: all slots are served by ${ring.shards.length} shards`;
+    if (!ring.isWhole) return { message: 'waiting for all nodes to report cluster_state:ok', ...waits };
+    const why = `bootstrap complete: ${ring.shards.length} shards serve all slots`;
     const steps = [recordNotes(world, { ...notes, formed: true }, why), ...mendServices(world, true)];
     return { message: why, steps, ...waits };
   },
 };
 
-/** So many nodes, of as many machines as there are. */
+/** Picks `count` nodes, spread over as many Kubernetes nodes as possible. */
 function apartFromEachOther(nodes: LivingNode[], count: number): LivingNode[] {
   const used = new Map<string, number>();
   const chosen: LivingNode[] = [];

@@ -6,20 +6,20 @@ import type { RedisSpec } from '../resource.ts';
 import { redisRules } from '../rules.ts';
 import type { World } from '../topology.ts';
 
-/** Whether this is a Redis Cluster, or one primary with its replicas: it stays what it began as. */
+/** The mode, Redis Cluster or single primary, is fixed at bootstrap. */
 
 export function hasOnePrimary(spec: RedisSpec | undefined, { resource, members }: Facts<RedisSaid>): boolean {
   const notes = resource?.notes.state === 'recorded' ? resource.notes.notes : undefined;
   if (notes?.leader) return true;
-  // A backup is dealt out over as many as it was to become at first.
+  // A restore is split over the number of shards originally requested.
   if (resource?.origin && notes?.formed === false && hasBegun(notes)) return notes.seeds === 1;
-  // It has formed without one, and nobody has lost the notes since.
+  // It bootstrapped without a stored primary, and the stored state has not been lost since.
   if (notes?.formed && notes.seeds > 0) return false;
   const answer = Object.values(members).find(({ ok }) => ok);
   return answer?.ok ? answer.value.copy !== undefined : spec?.shards === 1;
 }
 
-/** The cluster as its spec asks for it, but for its kind: of that it has so many shards. */
+/** Overrides `spec.shards` with `present` if the spec would change the mode. */
 export function inItsKind<Where extends AnyWorld<RedisSpec, RedisSaid>>(
   world: Where,
   present: number,
@@ -41,26 +41,26 @@ export function inItsKind<Where extends AnyWorld<RedisSpec, RedisSaid>>(
   };
 }
 
-/** Last of all: whatever else happens to a cluster, it is looked after as what it is. */
+/** Comes last, so that the cluster is still operated in its current mode. */
 export const kindKept: Situation<World> = {
   reason: 'ShardsRefused',
   decide({ spec, askedShards }) {
     const isOne = spec.shards === 1;
     if (isOne === (askedShards === 1)) return undefined;
-    const evidence = `it runs as ${isOne ? 'one primary with replicas' : 'a Redis Cluster'}, and spec.shards is ${askedShards}`;
+    const evidence = `the database runs as ${isOne ? 'a single primary with replicas' : 'a Redis Cluster'}, but spec.shards is ${askedShards}`;
     return {
       message: evidence,
       blocked: {
-        rule: 'one primary never becomes a Redis Cluster, nor a Redis Cluster one primary: their clients speak differently',
+        rule: 'a single primary cannot be converted to or from a Redis Cluster: the client protocols differ',
         evidence,
-        action: `set spec.shards back to ${isOne ? '1' : 'what it was'}; for the other kind, create another resource and copy the keys`,
+        action: `set spec.shards back to ${isOne ? '1' : 'its previous value'}; to change the mode, create a new resource and copy the keys`,
       },
       requeueAfterMs: 10_000,
     };
   },
 };
 
-/** Before it has formed, nobody needs it yet. */
+/** During bootstrap no client depends on the cluster, so it can block early. */
 export const kindKeptUnformed: Situation<World> = {
   reason: kindKept.reason,
   decide: (world) => (world.notes?.formed ? undefined : kindKept.decide(world)),

@@ -8,7 +8,7 @@ import { storyOf } from '../testing/scenario.ts';
 
 type Story = Awaited<ReturnType<typeof storyOf>>;
 
-/** Loses the first shards, so many, with these objects of all their nodes. */
+/** Deletes these object types for every node of the first `count` shards. */
 async function lose({ node, facts }: Story, count: number, types = [resourceTypes.pod, resourceTypes.claim]) {
   const names = node.running().map(({ name }) => name);
   const said = await facts();
@@ -31,7 +31,7 @@ for (const [count, replicas] of [
   [1, 0],
   [2, 1],
 ] as const)
-  test(`${count} of 3 shards with ${replicas} replica(s) lost for good: what a person accepts is given up, and no later loss`, async () => {
+  test(`${count} of 3 shards with ${replicas} replica(s) permanently lost: accepting the loss does not cover a later one`, async () => {
     const story = await storyOf({ shards: 3, replicas });
     for (let times = 0; times < 2; times++) {
       const names = await lose(story, count);
@@ -51,7 +51,7 @@ for (const [count, replicas] of [
     }
   });
 
-test('where a claim is left, its node comes back, and nobody is asked to accept a loss', async () => {
+test('a node with a surviving PVC returns, and no loss has to be accepted', async () => {
   const story = await storyOf({ shards: 3, replicas: 1 });
   await lose(story, 1, [resourceTypes.pod]);
   for (let moments = 0; moments < 40; moments++) {

@@ -9,9 +9,9 @@ import {
   type World,
 } from '../topology.ts';
 
-/** Which replica copies which primary, so that no Kubernetes node or zone has a whole shard. Pure. */
+/** Assigns replicas to primaries so that no Kubernetes node or zone holds a whole shard. */
 
-/** How many pairs of these members share a node, and then a zone, as one number. Less is better. */
+/** Scores the pairs of members that share a node or, with less weight, a zone. Lower is better. */
 function exposureOf(world: World, members: Node[]): number {
   const pods = members.flatMap(({ pod }) => pod ?? []);
   const pairsIn = (places: (string | undefined)[]) =>
@@ -28,7 +28,7 @@ interface Move {
   to: Shard;
 }
 
-/** Two replicas of different shards that are better off in each other's place; first the one whose shard is more exposed. */
+/** Finds two replicas whose swap improves the spread. The one from the more exposed shard comes first. */
 function betterSwap(
   world: World,
   shards: Shard[],
@@ -51,7 +51,7 @@ function betterSwap(
   return undefined;
 }
 
-/** Pairs all free nodes with the shards that lack replicas, over all shards at once. Returns where the first of them goes. */
+/** Plans all free nodes across all shards that lack replicas, and returns the first assignment. */
 export function nextPair(
   world: World,
   shards: Shard[],
@@ -77,7 +77,10 @@ export function nextPair(
   return node && to && { node, to };
 }
 
-/** The second half of a swap, once the replica that came first has its data. It comes before anybody leaves for being too many. */
+/**
+ * The second half of a swap, once the first replica has synced. It must run before scale-in removes the surplus
+ * replica.
+ */
 export const replicaMoved: RedisSituation = {
   reason: 'ReplicaMoving',
   decide(world) {
@@ -92,9 +95,9 @@ export const replicaMoved: RedisSituation = {
       exposureOf(world, [to.primary, ...to.replicas, node]) +
       exposureOf(world, [from.primary, ...from.replicas.filter((each) => each !== node)]);
     const [node] = living.sort((a, b) => exposure(a) - exposure(b));
-    const why = `node ${node?.name}: copies ${to.primary.name}, because ${from.primary.name} has a replica too many`;
+    const why = `node ${node?.name}: replicating from ${to.primary.name}, because ${from.primary.name} has a surplus replica`;
     if (!node || living.some((each) => each !== node && !each.said.isLinked))
-      return { message: `${why}; waiting until the others have its data`, requeueAfterMs: 500 };
+      return { message: `${why}; waiting for the other replicas to sync`, requeueAfterMs: 500 };
     return {
       message: why,
       about: [to.primary.name],
@@ -104,7 +107,7 @@ export const replicaMoved: RedisSituation = {
   },
 };
 
-/** A shard is without one replica meanwhile, so not where writes need that. */
+/** A swap leaves a shard one replica short for a while, so it is skipped if writes require replicas. */
 export const pairsRepaired: RedisSituation = {
   reason: 'ReplicaMoving',
   decide(world) {
@@ -114,7 +117,7 @@ export const pairsRepaired: RedisSituation = {
     const [move] = (!needsReplicas && betterSwap(world, world.ring.shards, isLiving)) || [];
     if (!move || !isLiving(move.node)) return undefined;
     const { node, to } = move;
-    const why = `node ${node.name}: copies ${to.primary.name}, because it shares a Kubernetes node or zone with another member of its shard`;
+    const why = `node ${node.name}: replicating from ${to.primary.name}, because it shares a Kubernetes node or zone with another member of its shard`;
     return {
       message: why,
       about: [to.primary.name],

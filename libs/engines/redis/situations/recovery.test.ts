@@ -3,8 +3,8 @@ import { test } from 'node:test';
 import type { Connect } from '../client/client.ts';
 import { storyOf } from '../testing/scenario.ts';
 
-test('where most primaries are lost, the resource says how the newest replica of each takes over', async () => {
-  /** Of three replicas one is further than the others. */
+test('if most primaries are lost, the status shows how to promote the most current replica of each', async () => {
+  /** One of three replicas has a higher offset. */
   const speaking =
     (connect: Connect): Connect =>
     (ip, options) => {
@@ -32,7 +32,7 @@ test('where most primaries are lost, the resource says how the newest replica of
     );
 });
 
-test('where no node answers, the resource says why', async () => {
+test('if no node responds, the status shows why', async () => {
   let refusal: string | undefined;
   const speaking =
     (connect: Connect): Connect =>
@@ -49,5 +49,5 @@ test('where no node answers, the resource says why', async () => {
   const story = await storyOf({ shards: 3, replicas: 0 }, { speaking });
   refusal = 'WRONGPASS invalid username-password pair';
   const { message } = await story.live(2);
-  assert.match(message, /waiting for the answer of example-1, .*WRONGPASS/);
+  assert.match(message, /waiting for a response from example-1, .*WRONGPASS/);
 });

@@ -12,9 +12,9 @@ import {
 } from '../topology.ts';
 import { isAccepted, lostRule, lostShards } from './lost-shards.ts';
 
-/** Nodes and shards that are gone, for a while or for good. */
+/** Temporary and permanent loss of nodes and shards. */
 
-/** Some are reached by others and do not answer us: what they have is not known, so nothing is decided about anybody. */
+/** Some nodes are reachable by their peers but not by Quorate. Their state is unknown, so no decision is safe. */
 export const hidden: RedisSituation = {
   reason: 'NodesNotAnswering',
   decide({ ring, pods, facts }) {
@@ -23,32 +23,31 @@ export const hidden: RedisSituation = {
     const answers = silent.flatMap(({ name }) => facts.members[name] ?? []);
     const why = [...new Set(answers.flatMap((said) => (said.ok ? [] : said.error)))];
     return {
-      message: [`waiting for the answer of ${namesOf(silent) || 'any node'}`, ...why].join('; '),
+      message: [`waiting for a response from ${namesOf(silent) || 'any node'}`, ...why].join('; '),
       about: silent.map(({ name }) => name),
       requeueAfterMs: 1000,
     };
   },
 };
 
-/** Nothing is left that had any key. */
 export const allLost: RedisSituation = {
   reason: 'AllLost',
   decide({ notes, pods, claims }) {
     if (!notes?.formed || pods.length > 0 || claims.some(isKept)) return undefined;
-    const evidence = 'every pod and every claim of its nodes is gone';
+    const evidence = 'all pods and PVCs of the cluster are gone';
     return {
       message: evidence,
       blocked: {
-        rule: 'a cluster that had keys never begins again without them by itself',
+        rule: 'a cluster that held data is never automatically recreated empty',
         evidence,
-        action: 'delete the resource and create it again for an empty cluster',
+        action: 'for an empty cluster, delete and recreate the resource',
       },
       requeueAfterMs: 10_000,
     };
   },
 };
 
-/** Primaries that are gone with their keys: their replicas are elected, or there is none. */
+/** Waits for Redis to fail over unreachable primaries, and blocks if it cannot. */
 export const shardsDown: RedisSituation = {
   reason: 'ShardsDown',
   decide(world) {
@@ -59,7 +58,7 @@ export const shardsDown: RedisSituation = {
     const names = down.map(({ primary }) => primary.name);
     const isAsked = isAccepted(world);
     const lost = lostShards(world).filter((shard) => !isAsked(shard));
-    const message = `${names.join(', ')}: primaries that do not answer, of ${ring.shards.length}`;
+    const message = `unreachable primaries: ${names.join(', ')} (of ${ring.shards.length})`;
     const blocked =
       (lost.length > 0 && lostRule(world, lost)) ||
       (down.length * 2 >= ring.shards.length && majorityRule(down)) ||
@@ -68,64 +67,65 @@ export const shardsDown: RedisSituation = {
   },
 };
 
-/** Where the primary never comes back, and no replica would be elected. */
+/** The primary is permanently lost, and no replica is eligible for failover. */
 function heirRule({ primary, replicas }: Shard): Blocked | undefined {
   const heir = newestOf(replicas);
-  // One that is gone for good, too, is not waited for.
+  // Do not wait for replicas that are permanently lost too.
   const left = replicas.filter((node) => node.said || hasReturned(node));
   if (!heir || hasReturned(primary) || left.some(({ said }) => !said || said.isElectable)) return undefined;
   return {
-    rule: 'a replica that was not with its primary to the end takes over only when a person says so',
-    evidence: `${primary.name} is gone with its data, and ${namesOf(left)} may have older keys, or none`,
-    action: `look what it has, and let it take over: ${takeover(heir)}`,
+    rule: 'a replica that was disconnected before its primary failed is never promoted automatically',
+    evidence: `${primary.name} is gone with its data, and ${namesOf(left)} may be stale or empty`,
+    action: `check the replica's data, then promote it: ${takeover(heir)}`,
   };
 }
 
-/** The one that has most of what its primary had. */
 const newestOf = (replicas: Node[]): Node | undefined =>
   replicas.filter(({ said }) => said).sort((a, b) => (b.said?.offset ?? 0) - (a.said?.offset ?? 0))[0];
 
-/** It asks nobody, so only a person knows whether the primary is really gone. */
+/** TAKEOVER skips the election, so the user must confirm that the primary is really gone. */
 const takeover = ({ name }: Node): string => `kubectl exec ${name} -- redis-cli cluster failover takeover`;
 
 function majorityRule(down: Shard[]): Blocked {
   const heirs = down.flatMap(({ replicas }) => newestOf(replicas) ?? []);
   const back =
-    'bring the missing nodes back (their machines, volumes, network), and the cluster heals by itself';
+    'restore the missing nodes (machines, volumes, network), and the cluster recovers automatically';
   return {
-    rule: 'a replica takes over only when a majority of the primaries agrees that its primary is gone',
-    evidence: `${namesOf(down.map(({ primary }) => primary))} do not answer`,
+    rule: 'failover requires a majority of primaries to agree that a primary has failed',
+    evidence: `${namesOf(down.map(({ primary }) => primary))} do not respond`,
     action: [
       back,
-      ...(heirs.length > 0 ? [`or, if they run nowhere any more: ${heirs.map(takeover).join('; ')}`] : []),
+      ...(heirs.length > 0
+        ? [`or, if they are definitely not running: ${heirs.map(takeover).join('; ')}`]
+        : []),
     ].join('; '),
   };
 }
 
 /**
- * Right after a failover two nodes may claim the same slots, or none does, as not all have heard of it. What is decided then
- * is decided about a cluster that does not exist: slots would be taken from a shard that there is not.
+ * Right after a failover, a slot can have two owners or none until gossip converges. A decision on that view could move
+ * slots from a shard that does not exist.
  */
 export const disagreeing: RedisSituation = {
   reason: 'NodesDisagree',
   decide: ({ ring, notes }) =>
     notes?.formed && !ring.isAgreed
-      ? { message: 'waiting until all nodes agree whose each slot is', requeueAfterMs: 200 }
+      ? { message: 'waiting for all nodes to agree on slot ownership', requeueAfterMs: 200 }
       : undefined,
 };
 
-/** Nodes that can never return, and have nothing, as before the cluster has formed: all others forget them at once. */
+/** Forgets nodes that can never return and hold no data, which includes any node during bootstrap. */
 export const gone: RedisSituation = {
   reason: 'NodeGone',
   decide({ ring, notes }) {
-    // Whoever copies it would not forget it, and finds another primary first.
+    // A replica refuses to forget its primary, so it must be reassigned first.
     const isCopied = ({ id }: Node) => ring.nodes.some(({ of, said }) => said && of === id);
     const node = ring.nodes.find(
       (each) =>
         !each.said && !hasReturned(each) && (!notes?.formed || countOf(each.slots) === 0) && !isCopied(each),
     );
     if (!node) return undefined;
-    const why = `node ${node.name}: its pod is gone and no claim keeps its data, so all others forget it`;
+    const why = `node ${node.name}: its pod and PVC are gone; removing it with CLUSTER FORGET`;
     return { message: why, steps: [forget(ring, node, why)], requeueAfterMs: 500 };
   },
 };

@@ -4,7 +4,7 @@ import { type KubeObject, resourceTypes } from '../../../kube/object.ts';
 import { storyOf } from '../testing/scenario.ts';
 
 for (const shards of [1, 3])
-  test(`${shards} shard(s): a claim that is being deleted keeps its pod, until a replica has the data`, async () => {
+  test(`${shards} shard(s): the pod of a terminating PVC is kept until a replica has the data`, async () => {
     const story = await storyOf({ shards, replicas: 0 });
     const [claim] = story.node.kube.kept(resourceTypes.claim);
     assert.ok(claim);
@@ -24,7 +24,7 @@ for (const shards of [1, 3])
     assert.deepEqual(story.likeness.violations(), []);
   });
 
-/** Whether a container has so much memory, in Gi. */
+/** `least` is in Gi. */
 const hasMemory = (pod: KubeObject | undefined, least: number): boolean => {
   const { containers = [] } = (pod?.['spec'] ?? {}) as {
     containers?: { resources?: { limits?: { memory: string } } }[];
@@ -40,7 +40,7 @@ for (const [shards, replicas] of [
 ] as const) {
   const title = `${shards} shard(s) with ${replicas} replica(s)`;
 
-  test(`${title}: a node that lacks memory to start gets it when the spec gives more`, async () => {
+  test(`${title}: a memory increase reaches a node that cannot start without it`, async () => {
     let needed = 1;
     const memory = (amount: string) => ({ pod: { resources: { limits: { memory: amount } } } });
     const story = await storyOf(
@@ -55,7 +55,7 @@ for (const [shards, replicas] of [
     assert.deepEqual(story.likeness.violations(), []);
   });
 
-  test(`${title}: a version that does not exist can be taken back`, async () => {
+  test(`${title}: an upgrade to a nonexistent version can be reverted`, async () => {
     const story = await storyOf({ shards, replicas });
     story.node.weather.missingImages.add('docker.io/library/redis:7.0.99');
     await story.edit({ version: '7.0.99' });

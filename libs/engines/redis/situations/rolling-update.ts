@@ -7,14 +7,14 @@ import { deleteUnused, setImage } from '../../../members/steps/plan.ts';
 import type { Blocked } from '../../../reconciler/blocked.ts';
 import { handOver, spared } from '../steps/plan.ts';
 import { isLiving, type Node, namesOf, type RedisSituation, type Shard, type World } from '../topology.ts';
-/** Members are brought to another version, or to a changed spec, one after another. */
+/** Rolling updates for version and spec changes. */
 
-/** Whatever else is to be done waits until every node serves, and every replica has its data. */
+/** Later situations wait until every node is available and every replica has synced. */
 export const unready: RedisSituation = {
   reason: 'NodesNotReady',
   decide(world) {
     const { ring, pods } = world;
-    // One that Kubernetes finds ready, and that has not answered us yet, has still to join.
+    // A ready pod that has not responded to Quorate yet still has to join.
     const isKnown = (pod: PodFact) => ring.nodes.some(({ name }) => name === pod.name);
     const names = [
       ...ring.nodes
@@ -26,7 +26,7 @@ export const unready: RedisSituation = {
     const who = [...new Set(names)].sort();
     const trouble = pods.flatMap(({ name, trouble: said }) => (said ? [`${name}: ${said}`] : []));
     const why = trouble.length > 0 ? ` (${trouble.join('; ')})` : '';
-    // One that is too old to copy its primary waits in vain.
+    // A replica too old to sync from its primary would never become ready.
     const blocked = refusalIn(world);
     return {
       ...(blocked && { blocked }),
@@ -38,8 +38,8 @@ export const unready: RedisSituation = {
 };
 
 /**
- * What is written by a newer version no older one can copy, but for patches (Redis' RDB versions). So there is a way back only while all
- * primaries are still as old as what is wanted.
+ * An older minor version cannot load a newer RDB format. A downgrade is therefore possible only while no primary is
+ * newer than the target.
  */
 function refusalIn({ ring, wantedVersion }: World): Blocked | undefined {
   const newer = ring.shards
@@ -48,9 +48,9 @@ function refusalIn({ ring, wantedVersion }: World): Blocked | undefined {
   const [first] = newer;
   if (!first) return undefined;
   return {
-    rule: 'a shard never goes back to an older version',
-    evidence: `${namesOf(newer)}: run ${first.said?.version}, and ${wantedVersion} could not copy their keys`,
-    action: `set spec.version to a version of ${minorOf(first.said?.version ?? '')}, or a newer one`,
+    rule: 'a shard cannot be downgraded',
+    evidence: `${namesOf(newer)}: running ${first.said?.version}, which ${wantedVersion} cannot replicate from`,
+    action: `set spec.version to a ${minorOf(first.said?.version ?? '')} release or later`,
   };
 }
 
@@ -66,8 +66,8 @@ export const renewalIn = (world: World, { pod }: Pick<Node, 'pod'>): Renewal | u
   pod && renewalOf(world, pod, refusalIn(world) ? pod.version : world.wantedVersion);
 
 /**
- * A node that cannot start gets what the spec asks for by now, before anybody waits for it: that may be what it lacks. Nobody
- * relies on it, and its claim keeps its data.
+ * Applies the current spec to a node that cannot start before waiting for it, because the change may be the fix. This
+ * is safe: the node serves nothing, and its data is on the PVC.
  */
 export const correcting: RedisSituation = {
   reason: 'Correcting',
@@ -79,11 +79,11 @@ export const correcting: RedisSituation = {
       const renewal = renewalIn(world, { pod });
       if (!renewal || (renewal.by !== 'image' && !isKept(world.claims.find(({ name }) => name === pod.name))))
         continue;
-      const why = `it does not run, and ${renewal.because}`;
+      const why = `it is not running, and ${renewal.because}`;
       const step =
         renewal.by === 'image'
           ? setImage(world, pod, renewal.version, why)
-          : deleteUnused('pod', pod, `${why}, so it is made again`);
+          : deleteUnused('pod', pod, `${why}, so it is recreated`);
       return { message: `${pod.name}: ${why}`, steps: [step], requeueAfterMs: 500 };
     }
     return undefined;
@@ -93,8 +93,8 @@ export const correcting: RedisSituation = {
 const isStopped = (pod: PodFact): boolean => hasEnded(pod) || pod.hindrance?.reason === 'ImagePull';
 
 /**
- * A replica that does not follow its primary, and is to be renewed anyway: it may never follow as it is, as an older version
- * cannot copy a newer one.
+ * Updates a disconnected, outdated replica first. It may never connect otherwise, because an older version cannot sync
+ * from a newer one.
  */
 export const stranded: RedisSituation = {
   reason: 'ReplicaStranded',
@@ -105,7 +105,7 @@ export const stranded: RedisSituation = {
     const node = ring.nodes.find((each) => isStranded(each) && renewalIn(world, each));
     const renewal = node && renewalIn(world, node);
     if (!node?.pod || !renewal) return undefined;
-    const why = `node ${node.name}: does not follow its primary, so it may as well be updated now, because ${renewal.because}`;
+    const why = `node ${node.name}: already disconnected from its primary; updating it now, because ${renewal.because}`;
     return {
       message: why,
       steps: [renew(world, node.pod, renewal, why, spared(ring, node))],
@@ -115,8 +115,8 @@ export const stranded: RedisSituation = {
 };
 
 /**
- * In each shard the replicas first, then one of them takes over, and the old primary is a replica, too. An older version
- * may follow a newer one only for as long as it need not copy everything, so one shard is done before the next begins.
+ * Per shard: updates the replicas, switches over, then updates the old primary. An older version can replicate from a
+ * newer one only until it needs a full sync, so each shard is finished before the next starts.
  */
 export const rolling: RedisSituation = {
   reason: 'Rolling',
@@ -131,24 +131,27 @@ export const rolling: RedisSituation = {
     const node = replicas.find(isOlder) ?? primary;
     const heir = node === primary ? replicas.find(isLiving) : undefined;
     if (heir) {
-      const why = `node ${heir.name}: takes over from ${primary.name}, which is to restart; all its data is there`;
+      const why = `switchover to in-sync replica ${heir.name}, because primary ${primary.name} must restart`;
       return { message: why, about: [primary.name], steps: [handOver(heir, why)], requeueAfterMs: 500 };
     }
     const renewal = renewalIn(world, node);
     if (!node.pod || !renewal) return undefined;
     const held = node === primary && heldBack(world, node.pod, renewal);
     if (held) return held;
-    const why = `node ${node.name}: updated, because ${renewal.because}`;
+    const why = `node ${node.name}: updating, because ${renewal.because}`;
     const evidence = replicas.length > 0 ? spared(ring, node) : {};
     return { message: why, steps: [renew(world, node.pod, renewal, why, evidence)], requeueAfterMs: 500 };
   },
 };
 
-/** A primary that nobody copies, and whose claim would go with its pod. A replica may go: another one takes its place. */
+/**
+ * Blocks the update of a primary without replicas whose PVC would be deleted with its pod. A replica needs no such
+ * guard, because it is replaced.
+ */
 export function heldBack(world: World, pod: PodFact, renewal: Renewal): Decided | undefined {
   const blocked = lossBy(world, pod, renewal);
   if (!blocked) return undefined;
-  const action = `set spec.replicas to ${world.spec.replicas + 1}: a new replica gets its data and takes over. When all is well, set it back`;
+  const action = `set spec.replicas to ${world.spec.replicas + 1}: a new replica syncs and is promoted. Set it back once the cluster is healthy`;
   return {
     message: blocked.evidence,
     about: [pod.name],
@@ -157,7 +160,7 @@ export function heldBack(world: World, pod: PodFact, renewal: Renewal): Decided 
   };
 }
 
-/** Pods are made with the version of before until a node runs the wanted one: then its image is proven. */
+/** New pods use the previous version until one node has shown that the new image runs. */
 export const versionProven: RedisSituation = {
   reason: 'VersionProven',
   decide(world) {
@@ -166,7 +169,7 @@ export const versionProven: RedisSituation = {
       ({ said, pod }) => said && isSameVersion(said.version, wantedVersion) && pod?.version === wantedVersion,
     );
     if (!notes || notes.version === wantedVersion || !proof || refusalIn(world)) return undefined;
-    const why = `version ${wantedVersion}: ${proof.name} runs it, so pods made from now on run it, too`;
+    const why = `version ${wantedVersion} runs on ${proof.name}, so new pods will use it`;
     return {
       message: why,
       about: [proof.name],

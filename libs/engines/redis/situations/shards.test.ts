@@ -6,7 +6,7 @@ import { redisError } from '../errors.ts';
 import type { NodeFact } from '../facts.ts';
 import { storyOf } from '../testing/scenario.ts';
 
-test('where a node refuses keys for want of memory, that is said, and the setting that gives it more reaches it', async () => {
+test('an OOM error on a migration target is reported, and a higher memory setting still reaches it', async () => {
   const roomy = new Set<string>();
   const speaking =
     (connect: Connect): Connect =>
@@ -35,7 +35,7 @@ test('where a node refuses keys for want of memory, that is said, and the settin
 });
 
 for (const shards of [1, 3])
-  test(`${shards} shard(s): of two replicas the one leaves that does not answer`, async () => {
+  test(`${shards} shard(s): scale-in removes the unreachable replica first`, async () => {
     const story = await storyOf({ shards, replicas: 2 });
     const said = await Promise.all(
       story.node.running().map(async (process) => ({
@@ -54,14 +54,14 @@ for (const shards of [1, 3])
     assert.equal(story.podNamed(silent.name), undefined);
   });
 
-test('a lost node is replaced also while the spec asks for one shard, which is refused', async () => {
+test('a lost node is replaced while a change to one shard is rejected', async () => {
   const story = await storyOf({ shards: 3, replicas: 1 });
   await story.edit({ shards: 1 });
   const lost = story.pods().at(-1)?.metadata.name ?? '';
   for (const object of [...story.pods(), ...story.node.kube.kept(resourceTypes.claim)])
     if (object.metadata.name === lost) object.metadata.deletionTimestamp = new Date(0).toISOString();
   const { blocked } = await story.live(60);
-  assert.match(blocked?.action ?? '', /set spec.shards back to what it was/);
+  assert.match(blocked?.action ?? '', /set spec.shards back to its previous value/);
   assert.equal(story.podNamed(lost), undefined);
   assert.equal(story.pods().length, 6);
   await story.edit({ shards: 3 });
@@ -69,11 +69,11 @@ test('a lost node is replaced also while the spec asks for one shard, which is r
   assert.deepEqual(story.likeness.violations(), []);
 });
 
-test('keys never go to an older version: all are updated first', async () => {
+test('keys never migrate to an older version: all nodes are updated first', async () => {
   const story = await storyOf({ shards: 4, replicas: 1 });
   const isUpdated = ({ of, version }: NodeFact) => of === null && version === '8.0.2';
   await story.edit({ version: '8.0.2' });
-  // Its primary has the highest number then, so that its shard is the one that leaves.
+  // The updated primary then has the highest number, so its shard is the one removed.
   for (let count = 0; count < 200 && !(await story.facts()).some(isUpdated); count++) await story.live(2);
   await story.edit({ shards: 3 });
   await story.settle();

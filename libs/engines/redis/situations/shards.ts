@@ -19,23 +19,23 @@ import {
 } from '../topology.ts';
 import { nextPair } from './pairing.ts';
 
-/** Whether there are as many shards and replicas as are wanted, and each has its share of the slots. */
+/** Scales shards and replicas, and rebalances slots. */
 
-/** Of the idle nodes that are there to stay, the first primaries become the shards that are still missing. */
+/** The first idle primaries that still have a pod or PVC become the missing shards. */
 function isNewShard({ ring, spec }: World, node: Node): boolean {
   const place = ring.idle.filter(hasReturned).indexOf(node);
   return node.of === null && place >= 0 && place < spec.shards - ring.shards.length;
 }
 
-/** Those that are to get slots, with the replicas that they have already. */
+/** Shards that have no slots yet, with their current replicas. */
 const newShards = (world: World): Shard[] =>
   world.ring.idle
     .filter((node) => isNewShard(world, node))
     .map((primary) => ({ primary, replicas: world.ring.nodes.filter(({ of }) => of === primary.id) }));
 
 /**
- * An idle node becomes a replica of the shard that needs one most, see pairing.ts. A new shard has its replicas
- * before it gets slots: it may be told to take no keys without.
+ * Makes an idle node a replica of the shard that needs one most (see pairing.ts). A new shard gets replicas before
+ * slots, because it may be configured to reject writes without them.
  */
 export const joining: RedisSituation = {
   reason: 'ReplicaJoining',
@@ -46,14 +46,14 @@ export const joining: RedisSituation = {
     const isFree = (node: LivingNode) =>
       !isNewShard(world, node) &&
       !fresh.some(({ replicas }) => replicas.some((each) => each === node)) &&
-      // It has keys of slots that are not its own yet.
+      // An importing node holds keys of slots that it does not own yet.
       node.said.moving.length === 0;
-    // Those first who copy one that is to copy another.
+    // Reassign the replicas of an idle primary before that primary.
     const free = ring.idle.filter(isLiving).filter(isFree).toReversed();
     const shards = [...ring.shards, ...fresh].filter(({ primary }) => isLiving(primary));
     const { node, to: needy } = nextPair(world, shards, free) ?? {};
     if (!node || !needy) return undefined;
-    const why = `node ${node.name}: copies ${needy.primary.name}, which has ${needy.replicas.length} of ${spec.replicas} replicas`;
+    const why = `node ${node.name}: replicating from ${needy.primary.name}, which has ${needy.replicas.length} of ${spec.replicas} replicas`;
     return {
       message: why,
       about: [needy.primary.name],
@@ -63,10 +63,7 @@ export const joining: RedisSituation = {
   },
 };
 
-/**
- * A replica looks for its primary where it was when it last met it. Where that address has changed and it heard so from
- * others, it knows it and still does not look there.
- */
+/** A replica that learns its primary's new address only through gossip keeps connecting to the old one. */
 export const misled: RedisSituation = {
   reason: 'ReplicaMisled',
   decide({ ring }) {
@@ -78,7 +75,7 @@ export const misled: RedisSituation = {
           ({ said }) => !said.isLinked && said.follows !== ip && said.reaches.includes(shortId(primary.id)),
         );
       if (!ip || !node) continue;
-      const why = `node ${node.name}: looks for ${primary.name} at ${node.said.follows}, which is at ${ip} now`;
+      const why = `node ${node.name}: uses the stale address ${node.said.follows} for primary ${primary.name}, which is now at ${ip}`;
       return { message: why, steps: [follow(node, primary, why)], requeueAfterMs: 500 };
     }
     return undefined;
@@ -86,8 +83,8 @@ export const misled: RedisSituation = {
 };
 
 /**
- * A slot whose move was cut off has keys at both ends, and clients find them only while both ends say so. So it is finished
- * before anybody joins, leaves or is forgotten, wherever the keys were to go.
+ * An interrupted migration leaves keys on both nodes, and clients find them only while both keep the migration state.
+ * So it is always finished before any membership change.
  */
 export const moveBegun: RedisSituation = {
   reason: 'SlotsMoving',
@@ -97,11 +94,11 @@ export const moveBegun: RedisSituation = {
     if (!begun) return undefined;
     const { slot, from, to } = begun;
     if (to.some((taker) => !reads(taker, from))) return undefined;
-    const why = `slot ${slot}: its move from ${from.name} was cut off, and is gone on with`;
+    const why = `slot ${slot}: resuming the interrupted migration from ${from.name}`;
     const about = to.map(({ name }) => name);
     const takers = to.filter(isLiving);
-    if (takers.length === 0) return { message: `${why} when ${about} answers`, about, requeueAfterMs: 1000 };
-    // What the taker lacks may be among them: memory, or a password.
+    if (takers.length === 0) return { message: `${why} once ${about} responds`, about, requeueAfterMs: 1000 };
+    // Pending settings may be what the target needs: more memory, or a password.
     const settings = configTaken.decide(world)?.steps ?? [];
     const steps = [
       ...settings.map((step) => ({ ...step, independent: true as const })),
@@ -111,7 +108,7 @@ export const moveBegun: RedisSituation = {
   },
 };
 
-/** What an older version cannot read it does not take: then it is updated first, as all are in their order. */
+/** An older version rejects keys from a newer one, so the rolling update must reach the target first. */
 const reads = (taker: Node, { said }: LivingNode): boolean =>
   taker.said === undefined || compareMinors(taker.said.version, said.version) >= 0;
 
@@ -121,20 +118,20 @@ function moveIn({ nodes }: Ring): { slot: number; from: LivingNode; to: Node[] }
     for (const { slot, to } of node.said.moving.toSorted((a, b) => a.slot - b.slot)) {
       const others = primaries.filter((each) => each !== node);
       const owner = others.find(({ slots }) => hasSlot(slots, slot));
-      // The target tells of it also where the source has failed over and knows nothing of it.
+      // The target still reports the migration after the source has failed over and lost track of it.
       if (to === undefined && owner) return { slot, from: owner, to: [node] };
       if (to === undefined) continue;
       if (owner) return { slot, from: node, to: [owner] };
       const target = nodes.find(({ id }) => id === to);
       const heir = target?.of ? nodes.find(({ id }) => id === target.of) : target;
-      // Nobody tells who has taken over from one that never comes back.
+      // If the target is permanently lost, no node reports which one replaced it.
       return { slot, from: node, to: heir && (heir.said || hasReturned(heir)) ? [heir] : others };
     }
   }
   return undefined;
 }
 
-/** Slots move in short steps, from the shards that have too many to those that have too few. */
+/** Rebalances slots in short steps. */
 export const moving: RedisSituation = {
   reason: 'SlotsMoving',
   decide(world) {
@@ -143,12 +140,12 @@ export const moving: RedisSituation = {
     if (!move) return undefined;
     const { from, to, slots } = move;
     if (!reads(to, from)) return undefined;
-    // Whoever is sent there for a key would be refused.
+    // Clients redirected to the target would get errors.
     if (!to.said.isWhole) {
-      const message = `waiting until ${to.name} finds all slots served, to take some of them`;
+      const message = `waiting for ${to.name} to report cluster_state:ok before migrating slots to it`;
       return { message, about: [to.name], requeueAfterMs: 500 };
     }
-    const why = `${countOf(slots)} slots go from ${from.name} to ${to.name}: ${ring.shards.length} shards, ${spec.shards} wanted`;
+    const why = `migrating ${countOf(slots)} slots from ${from.name} to ${to.name}: ${ring.shards.length} shards, ${spec.shards} desired`;
     return {
       message: why,
       about: [from.name],
@@ -162,7 +159,7 @@ function nextMove(world: World): { from: LivingNode; to: LivingNode; slots: [num
   const { ring, spec } = world;
   const fresh = ring.idle.filter((node) => isNewShard(world, node));
   const present = ring.shards.map(({ primary }) => primary);
-  // With too many shards, the youngest go.
+  // Scale-in removes the newest shards.
   const leaving = present
     .toSorted((a, b) => (b.number ?? 0) - (a.number ?? 0))
     .slice(0, Math.max(0, present.length - spec.shards));
@@ -178,12 +175,12 @@ function nextMove(world: World): { from: LivingNode; to: LivingNode; slots: [num
     surplus,
     Math.max(fair - countOf(poorest.slots), leaving.includes(from) ? surplus : 0),
   );
-  // A handful is as good as even.
+  // Tolerate a small imbalance.
   if (count <= (leaving.includes(from) ? 0 : fair / 50)) return undefined;
   return { from, to: poorest, slots: lastOf(from.slots, count) };
 }
 
-/** Nodes that are not wanted any more: idle ones, and replicas beyond the number. */
+/** Removes idle nodes and surplus replicas. */
 export const leaving: RedisSituation = {
   reason: 'NodeLeaving',
   decide(world) {
@@ -191,27 +188,27 @@ export const leaving: RedisSituation = {
     const beyond = ring.shards.flatMap(({ replicas }) =>
       replicas.length > spec.replicas ? [leastNeeded(replicas)] : [],
     );
-    // A primary that was succeeded while it was away is idle, too, and is to copy its successor when it is back.
+    // A failed-over primary also looks idle, but becomes a replica when it returns.
     const isNeeded =
       ring.shards.some(({ replicas }) => replicas.length < spec.replicas) || newShards(world).length > 0;
-    // Whoever copies one that leaves would not forget it.
+    // Replicas go first, because they refuse to forget their primary.
     const idle = isNeeded ? undefined : ring.idle.findLast((each) => !isNewShard(world, each));
     const node = idle ?? beyond[0];
-    // One with an open slot has keys that no other has.
+    // A node with a migrating slot holds keys that no other node has.
     if (!node || moveIn(ring)) return undefined;
     // One at a time.
     if (world.pods.some((pod) => pod !== node.pod && isEnding(pod))) return undefined;
-    const why = `node ${node.name}: not wanted any more, ${ring.nodes.length} nodes and ${wantedNodes(spec)} wanted`;
+    const why = `node ${node.name}: removing it to scale in from ${ring.nodes.length} to ${wantedNodes(spec)} nodes`;
     const { pod, claim } = node;
     return {
       message: why,
       steps: [
         forget(ring, node, why, spared(ring, node)),
         ...(pod && !pod.deleting
-          ? [deletePod(pod, `pod ${node.name}: all others have forgotten it`, spared(ring, node))]
+          ? [deletePod(pod, `pod ${node.name}: its node was removed from the cluster`, spared(ring, node))]
           : []),
         ...(claim && !claim.deleting
-          ? [deleteClaim(claim, `claim ${node.name}: its node is gone for good`)]
+          ? [deleteClaim(claim, `PVC ${node.name}: its node was permanently removed`)]
           : []),
       ],
       requeueAfterMs: 500,
@@ -227,9 +224,9 @@ export const growing: RedisSituation = {
     const missing = wantedNodes(spec) - there;
     if (missing <= 0) return undefined;
     const number = highestNumber(world) + 1;
-    const why = `${there} nodes, ${wantedNodes(spec)} wanted`;
+    const why = `${there} nodes, ${wantedNodes(spec)} desired`;
     return {
-      message: `${why}: another one is started`,
+      message: `${why}: adding a node`,
       steps: [...recordNumber(world, number), ...createMember(world, number, undefined, why)],
       requeueAfterMs: 500,
     };

@@ -4,7 +4,7 @@ import { createMemoryKube } from '../../../kube/memory-kube.ts';
 import type { RedisNode } from '../client/client.ts';
 import { redisSteps } from './index.ts';
 
-test('a node is never made known to one of another cluster that has got the address meanwhile', async () => {
+test('never meets a node of another cluster that has reused the address', async () => {
   const ids: Record<string, string> = { '10.0.0.1': 'anchor', '10.0.0.2': 'ours', '10.0.0.3': 'of another' };
   const met: string[] = [];
   const connect = (ip: string) =>

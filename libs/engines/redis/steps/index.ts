@@ -12,16 +12,16 @@ import { primarySteps } from '../primary/steps/index.ts';
 import { redisRules } from '../rules.ts';
 import { tlsSteps } from './tls.ts';
 
-/** Steps on the nodes themselves. Each looks at them again before it does anything. */
+/** Steps that act on Redis nodes. Each rechecks its preconditions before acting. */
 
 export interface Meet {
-  /** Who asks the others to join. */
+  /** The node that runs CLUSTER MEET. */
   at: End;
   others: End[];
 }
 
 export interface AssignSlots {
-  /** Each takes these slots, which nobody has. */
+  /** The slots must be unassigned. */
   primaries: { name: string; ip: string; id: string; slots: Range[] }[];
 }
 
@@ -29,7 +29,7 @@ export interface Inherit {
   /** The primary that takes the slots. */
   ip: string;
   id: string;
-  /** The one that had them, and never comes back. */
+  /** The permanently lost owner. */
   of: string;
 }
 
@@ -41,14 +41,14 @@ export interface Follow {
 }
 
 export interface HandOver {
-  /** The replica that takes over. */
+  /** The replica to promote. */
   ip: string;
   id: string;
 }
 
 export interface Forget {
   id: string;
-  /** All that may still know it. */
+  /** All nodes that may still know it. */
   ips: string[];
 }
 
@@ -59,24 +59,24 @@ interface End {
 
 export interface MoveSlots {
   from: End;
-  /** Who takes them. Of several, the one that has keys of the first slot already; else the first. */
+  /** Candidate targets. The one that already has keys of the first slot is used, or else the first. */
   to: End[];
   slots: Range[];
-  /** The other primaries, who are told. */
+  /** The other primaries, which are notified. */
   others: string[];
 }
 
-/** What others must confirm right before a member is taken away: it has no slots, and no other copies what only it has. */
+/** Checked right before a member is stopped: it owns no slots, and the `asked` nodes report all slots as served. */
 export interface Spared {
   spared: { id: string; ip: string | null; asked: string[] };
 }
 
 const timeoutMs = 3000;
 
-/** For so long one step moves slots, in milliseconds: all else of the cluster waits for it, healing included. */
+/** Time limit for one migration step. It blocks all other work on the cluster, including recovery. */
 const moveForMs = 3000;
 
-/** Most slots have few keys or none, so that a move is little but waiting for answers: so many wait together. */
+/** Most slots have few keys, so round trips dominate and concurrency pays off. */
 const slotsAtOnce = 16;
 
 export function redisSteps(
@@ -105,16 +105,16 @@ export function redisSteps(
       return obstacle === undefined ? action(rest, context) : { outcome: 'moved', detail: obstacle };
     };
 
-  /** Why a member may not go now, by what the others say. */
+  /** Why the member cannot be stopped now. */
   async function whyNotSpared(
     { id, ip, asked }: Spared['spared'],
     context: ActContext,
   ): Promise<string | undefined> {
     const own = ip === null ? undefined : await at(ip, context, (node) => node.look()).catch(() => undefined);
-    if (own && own.id === id && countOf(own.slots) > 0) return 'it has slots by now';
+    if (own && own.id === id && countOf(own.slots) > 0) return 'the node now owns slots';
     for (const each of asked) {
       const said = await at(each, context, (node) => node.look()).catch(() => undefined);
-      if (!said) return `${each} does not answer`;
+      if (!said) return `${each} does not respond`;
       if (!said.isWhole) return 'not all slots are served';
     }
     return undefined;
@@ -122,7 +122,7 @@ export function redisSteps(
 
   async function holderOf([first]: Range[], ends: End[], context: ActContext): Promise<End> {
     const [one, ...rest] = ends;
-    if (!one || !first) throw new Error('there is nobody to take slots, or there are none');
+    if (!one || !first) throw new Error('the migration has no target or no slots');
     if (rest.length === 0) return one;
     const counts = await Promise.all(
       ends.map(({ ip }) => at(ip, context, (node) => node.countKeys(first[0]))),
@@ -152,7 +152,7 @@ export function redisSteps(
 
     async restoreAccount({ ip }: { ip: string }, { signal }: ActContext): Promise<StepOutcome> {
       const passwords = passwordsOf(ip);
-      if (!passwords) return { outcome: 'moved', detail: 'its Secret is gone' };
+      if (!passwords) return { outcome: 'moved', detail: 'the password Secret is gone' };
       const node = connect(ip, { timeoutMs, signal, username: ownUser });
       await node.authorize(passwords).finally(() => node.close());
       return { outcome: 'done' };
@@ -160,14 +160,14 @@ export function redisSteps(
 
     ...tlsSteps(at),
 
-    // An address may have gone to a node of another cluster meanwhile, and whoever meets that makes one cluster of the two.
+    // A node of another cluster may have reused an address. Meeting it would merge the two clusters.
     async meet({ at: anchor, others }: Meet, context): Promise<StepOutcome> {
       const isThere = ({ ip, id }: End) =>
         at(ip, context, async (node) => (await node.look()).id === id).catch(() => false);
       const [isAnchor, ...found] = await Promise.all([anchor, ...others].map(isThere));
       const present = others.filter((_, index) => found[index]);
       if (!isAnchor || present.length === 0)
-        return { outcome: 'moved', detail: 'other nodes are at these addresses by now, or none' };
+        return { outcome: 'moved', detail: 'the nodes are no longer at these addresses' };
       await at(anchor.ip, context, (node) => Promise.all(present.map(({ ip }) => node.meet(ip))));
       return { outcome: 'done' };
     },
@@ -176,9 +176,9 @@ export function redisSteps(
       for (const { name, ip, id, slots } of primaries) {
         const outcome = await at(ip, context, async (node) => {
           const said = await node.look();
-          if (said.id !== id || said.of !== null) return `${name} is another node by now`;
+          if (said.id !== id || said.of !== null) return `the node ID or role of ${name} has changed`;
           const [[first] = []] = slots;
-          // It has taken all of them, or none.
+          // The assignment is atomic, so checking one slot is enough.
           if (first !== undefined && !hasSlot(said.slots, first)) await node.addSlots(slots);
           return undefined;
         });
@@ -191,9 +191,12 @@ export function redisSteps(
       at(ip, context, async (node) => {
         const said = await node.look();
         if (said.id !== id || said.of !== null || said.reaches.includes(shortId(of)))
-          return { outcome: 'moved', detail: 'it is no primary any more, or who had the slots is back' };
+          return {
+            outcome: 'moved',
+            detail: "the node is no longer a primary, or the slots' owner has returned",
+          };
         const { slots = [] } = said.lost.find((lost) => lost.id === of) ?? {};
-        if (slots.length === 0) return { outcome: 'nothing', detail: 'the slots are of others by now' };
+        if (slots.length === 0) return { outcome: 'nothing', detail: 'the slots are already reassigned' };
         await node.seizeSlots(slots);
         return { outcome: 'done' };
       }),
@@ -202,11 +205,11 @@ export function redisSteps(
       at(ip, context, async (node) => {
         const said = await node.look();
         if (said.id !== id || countOf(said.slots) > 0)
-          return { outcome: 'moved', detail: 'it has slots by now' };
+          return { outcome: 'moved', detail: 'the node now owns slots' };
         if (said.of === of && said.isLinked)
-          return { outcome: 'nothing', detail: 'it is its replica already' };
+          return { outcome: 'nothing', detail: 'already a replica of that primary' };
         if (!said.reaches.includes(shortId(of)))
-          return { outcome: 'moved', detail: 'it does not know it yet' };
+          return { outcome: 'moved', detail: 'the node does not know that primary yet' };
         await node.replicate(of);
         return { outcome: 'done' };
       }),
@@ -214,15 +217,15 @@ export function redisSteps(
     handOver: ({ ip, id }: HandOver, context): Promise<StepOutcome> =>
       at(ip, context, async (node) => {
         const said = await node.look();
-        if (said.id !== id) return { outcome: 'moved', detail: 'it is another node by now' };
-        if (said.of === null) return { outcome: 'nothing', detail: 'it is the primary already' };
-        if (!said.isLinked) return { outcome: 'moved', detail: 'it has not all data yet' };
+        if (said.id !== id) return { outcome: 'moved', detail: 'the node ID has changed' };
+        if (said.of === null) return { outcome: 'nothing', detail: 'already primary' };
+        if (!said.isLinked) return { outcome: 'moved', detail: 'the replica has not synced yet' };
         await node.takeOver();
         return { outcome: 'done' };
       }),
 
     forget: withEvidence(async ({ id, ips }: Forget, context): Promise<StepOutcome> => {
-      // All within a minute, or the others tell of it again.
+      // All nodes must forget it within a minute, or gossip adds it back.
       await Promise.all(ips.map((ip) => at(ip, context, (node) => node.forget(id))));
       return { outcome: 'done' };
     }),
@@ -232,29 +235,28 @@ export function redisSteps(
       const open = (ip: string) => connect(ip, { timeoutMs: 10_000, signal });
       const to = await holderOf(slots, heirs, context);
       const [source, target, ...told] = [from.ip, to.ip, ...others].map(open);
-      if (!source || !target) throw new Error('there is no source or no target');
+      if (!source || !target) throw new Error('the migration has no source or no target');
       try {
         const [has, takes] = await Promise.all([source.look(), target.look()]);
         if (has.id !== from.id || takes.id !== to.id || takes.of !== null)
-          return { outcome: 'moved', detail: 'the nodes are others by now' };
-        // To tell the others that a slot is of somebody who does not know it would set them at odds for good.
+          return { outcome: 'moved', detail: 'the source or target node has changed' };
+        // Announcing an owner that does not claim the slot would leave the nodes in permanent disagreement.
         const isTheirs = (slot: number) => hasSlot(has.slots, slot) || hasSlot(takes.slots, slot);
         const left = [...slotsIn(slots)];
-        if (!left.every(isTheirs))
-          return { outcome: 'moved', detail: 'the slots are of somebody else by now' };
+        if (!left.every(isTheirs)) return { outcome: 'moved', detail: 'another node now owns the slots' };
         const untilMs = now() + moveForMs;
         let moved = 0;
         while (left.length > 0 && (moved === 0 || now() < untilMs)) {
           const some = left.splice(0, slotsAtOnce);
           const moves = some.map((slot) => moveSlot({ source, target, told }, slot, from.id, to, has.slots));
-          // All of them end before the step does, also where one fails.
+          // No migration may outlive the step, even if one fails.
           const failed = (await Promise.allSettled(moves)).find(({ status }) => status === 'rejected');
           if (failed) throw (failed as PromiseRejectedResult).reason;
           moved += some.length;
         }
         return { outcome: 'done', detail: `${moved} slots` };
       } catch (error) {
-        // An address that changed, or a failover: what was begun shows at both ends, and is gone on with.
+        // An address change or a failover. Both nodes still show the migration, so it is resumed later.
         if (isRedisError(error, 'REDIS_REFUSED') && !isNotTaken(error))
           return { outcome: 'moved', detail: (error as Error).message };
         throw error;
@@ -265,12 +267,12 @@ export function redisSteps(
   };
 }
 
-/** The target has no room for keys, or wants another password: it tells why, and a person has to know. */
+/** The target is out of memory or has a different password. The user needs to see this error. */
 const isNotTaken = (error: unknown): boolean => /target instance replied with error/i.test(messageOf(error));
 
 /**
- * Redis' own order (Redis Cluster specification, "Live resharding"): the target knows first that the slot is its. Wherever
- * this was cut off before, it is gone on with from there. `owned` are the slots of the source.
+ * Follows the Redis Cluster specification, "Live resharding": the target learns first that it owns the slot. Resumes
+ * after an interruption at any point. `owned` are the source's slots.
  */
 async function moveSlot(
   { source, target, told }: { source: RedisNode; target: RedisNode; told: RedisNode[] },
@@ -285,9 +287,9 @@ async function moveSlot(
     while ((await source.moveKeys(slot, to.ip, 100)) > 0);
     await target.giveSlot(slot, to.id);
   }
-  // It may have heard by then whose the slot is, and still keeps it open.
+  // The source keeps its migration state even if it already knows the new owner.
   await source.giveSlot(slot, to.id).catch((error: unknown) => {
-    // One whose last slot has gone may be a replica by then, and hears of it as such.
+    // A source that lost its last slot may already be a replica, and learns the owner that way.
     if (!isRedisError(error, 'REDIS_REFUSED')) throw error;
   });
   await Promise.all(told.map((node) => node.giveSlot(slot, to.id).catch(() => undefined)));

@@ -3,7 +3,7 @@ import { hasSlot, type Range, slotCount } from '../facts.ts';
 import { isLiving, type LivingNode, type Node, type Ring } from '../topology.ts';
 import type { AssignSlots, Follow, Forget, HandOver, Inherit, Meet, MoveSlots, Spared } from './index.ts';
 
-/** Makes the steps of a plan that are about nodes of Redis. Pure. */
+/** Builds plan steps for cluster mode. */
 
 const endOf = ({ id, pod }: LivingNode) => ({ id, ip: pod.ip ?? '' });
 
@@ -20,14 +20,13 @@ export function spreadSlots(primaries: LivingNode[], why: string): Step {
   return assignSlots(primaries, shares, why);
 }
 
-/** The slots between those of these nodes: each goes to who has the one before, so that ranges stay long. */
+/** Gives each unassigned range to the owner of the preceding slot, to keep ranges contiguous. */
 export function fillSlots(primaries: LivingNode[], free: Range[], why: string): Step {
   const beside = ([first, last]: Range) => (first > 0 ? first - 1 : last + 1);
   const shares = primaries.map(({ slots }) => free.filter((range) => hasSlot(slots, beside(range))));
   return assignSlots(primaries, shares, why);
 }
 
-/** Each of these nodes gets its share of slots that nobody has. */
 export function assignSlots(primaries: LivingNode[], shares: Range[][], why: string): Step {
   const args: AssignSlots = {
     primaries: primaries.map(({ name, id, pod }, index) => ({
@@ -40,7 +39,7 @@ export function assignSlots(primaries: LivingNode[], shares: Range[][], why: str
   return { step: 'assignSlots', why, args };
 }
 
-/** Gives a primary the slots of one that never comes back, and whose keys nobody has. */
+/** Reassigns the slots of a permanently lost shard. */
 export function inherit(heir: LivingNode, lost: Node, why: string): Step {
   const args: Inherit = { ip: heir.pod.ip ?? '', id: heir.id, of: lost.id };
   return { step: 'inherit', subject: heir.name, why, args, disruptive: true };
@@ -82,7 +81,7 @@ export function moveSlots(
   return { step: 'moveSlots', subject: from.name, why, args, disruptive: true };
 }
 
-/** Take the member away only where it still has no slots, and all primaries find all slots served. */
+/** Precondition for stopping a member: it owns no slots, and all primaries report all slots as served. */
 export const spared = ({ shards }: Ring, { id, pod }: Node): Spared => ({
   spared: {
     id,
@@ -91,7 +90,7 @@ export const spared = ({ shards }: Ring, { id, pod }: Node): Spared => ({
   },
 });
 
-/** The last so many slots of these. */
+/** The last `count` slots. */
 export function lastOf(slots: Range[], count: number): Range[] {
   const taken: Range[] = [];
   let left = count;

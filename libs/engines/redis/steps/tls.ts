@@ -4,25 +4,25 @@ import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/co
 import { sortedJson } from '../../../reconciler/digest.ts';
 import type { RedisNode } from '../client/client.ts';
 
-/** The steps by which members come to speak TLS in another way while they run. */
+/** Steps that change TLS settings without a restart. */
 
 export interface TurnTls {
-  /** How these speak TLS from now on, also when they start again. */
+  /** The TLS mode to persist on each pod, for its next start. */
   pods: { name: string; uid: string; tls: MemberTls }[];
-  /** Who is told while it runs. */
+  /** The servers to reconfigure at runtime. */
   servers: { ip: string; isSecure: boolean }[];
 }
 
 export interface ReadCertificate {
   ip: string;
-  /** Of its certificate, in its pod. */
+  /** The certificate's path in the pod. */
   path: string;
 }
 
 type At = (ip: string, context: ActContext, run: (node: RedisNode) => Promise<void>) => Promise<void>;
 
 export const tlsSteps = (at: At): Record<string, StepAction> => ({
-  /** Their pods first: what is cut off then is seen, and gone on with. */
+  /** Annotates the pods first, so that an interrupted change is detected and resumed. */
   async turnTls({ pods, servers }: TurnTls, context): Promise<StepOutcome> {
     const noted = await Promise.all(
       pods.map(({ name, uid, tls }) =>
@@ -44,7 +44,7 @@ export const tlsSteps = (at: At): Record<string, StepAction> => ({
     return { outcome: 'done' };
   },
 
-  // Redis reads all its files for TLS again when one of them is set, also to the same path. Connections stay.
+  // Setting one TLS file, even to the same path, reloads all of them. Connections stay open.
   async readCertificate({ ip, path }: ReadCertificate, context): Promise<StepOutcome> {
     await at(ip, context, (node) => node.configure(new Map([['tls-cert-file', path]])));
     return { outcome: 'done' };

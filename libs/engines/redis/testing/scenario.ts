@@ -14,7 +14,7 @@ import { redisLikeness } from '../simulator/simulator.ts';
 
 type Given = z.input<typeof redisSpec>;
 
-/** What stands in the way in a story: a step that is refused, a process that cannot start, a server that says no. */
+/** Injected faults: a rejected step, a process that cannot start, or a server error. */
 interface Hindrances {
   refuses?(step: Step): string | undefined;
   lastWords?(process: Process, pod: KubeObject | undefined): string | undefined;
@@ -23,7 +23,7 @@ interface Hindrances {
 
 const key = { engine: 'redis', namespace: 'default', name: 'example' };
 
-/** One story of a cluster in a simulated world, told step by step, from the time when all is well. */
+/** A step-by-step scenario on a simulated cluster that starts healthy. */
 export async function storyOf(
   given: Given,
   { refuses, lastWords, speaking = (connect) => connect }: Hindrances = {},
@@ -50,7 +50,7 @@ export async function storyOf(
   const resource = { apiVersion: `${type.group}/${type.version}`, kind: type.kind, metadata };
   node.kube.put(type, { ...resource, spec: redisSpec.parse({ version: '7.0.15', ...given }) });
 
-  /** One pass: its plan, and how its steps failed. */
+  /** Runs one reconcile, and returns its plan and step errors. */
   async function pass(): Promise<{ plan: Plan; errors: string[] }> {
     const found = await node.kube.get(type, namespace, name);
     const facts = JSON.parse(
@@ -76,14 +76,13 @@ export async function storyOf(
     node,
     likeness,
     pass,
-    /** With one shard: the primary takes writes, and so many replicas copy it. */
+    /** Single-primary mode: the primary accepts writes and has this many connected replicas. */
     isWhole: group.isWhole,
     pods: () => node.kube.kept(resourceTypes.pod),
-    /** What every node says of itself. */
     facts: () =>
       Promise.all(node.running().map(({ ip }) => likeness.connect(ip, { timeoutMs: 0, signal }).look())),
     podNamed: (wanted: string) => story.pods().find((pod) => pod.metadata.name === wanted),
-    /** Time passes, with a pass in each of so many moments. Answers the last plan. */
+    /** Reconciles once per tick, and returns the last plan. */
     async live(moments: number): Promise<Plan> {
       let last = await pass();
       for (let count = 1; count < moments; count++) {
@@ -92,14 +91,14 @@ export async function storyOf(
       }
       return last.plan;
     },
-    /** Until nothing is left to be done. */
+    /** Reconciles until the cluster is healthy and no steps remain. */
     async settle(): Promise<void> {
       for (let count = 0; count < 300; count++) {
         const { reason, steps } = await story.live(2);
         if (reason === 'Healthy' && steps.length === 0) return;
       }
       const { reason, message } = await story.live(1);
-      throw new Error(`it does not become well: ${reason}: ${message}`);
+      throw new Error(`the cluster did not become healthy: ${reason}: ${message}`);
     },
     async edit(change: Partial<Given>): Promise<void> {
       for (const each of node.kube.kept(type)) {

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { labels, resourceTypes } from '../../../../kube/object.ts';
 import { storyOf } from '../../testing/scenario.ts';
 
-test('a replica takes over, and the other copies it, while the pod of the lost primary is refused', async () => {
+test("fails over and reattaches the other replica while the lost primary's pod cannot be created", async () => {
   let isFull = false;
   const story = await storyOf(
     { shards: 1, replicas: 2 },
@@ -20,7 +20,7 @@ test('a replica takes over, and the other copies it, while the pod of the lost p
   await story.settle();
 });
 
-test('after a power cut a person can choose who leads, where the machine of the primary never returns', async () => {
+test("the user can choose a primary if the old primary's node never returns from a power failure", async () => {
   const story = await storyOf({ shards: 1, replicas: 2 });
   for (const process of story.node.running()) {
     if (process.name === 'example-1') process.frozenTicks = Number.POSITIVE_INFINITY;
@@ -36,7 +36,7 @@ test('after a power cut a person can choose who leads, where the machine of the 
 });
 
 for (const replicas of [1, 2])
-  test(`with ${replicas} replica(s): the primary takes writes when these were started again, also while Quorate is away`, async () => {
+  test(`with ${replicas} replica(s): the primary accepts writes after its replicas restart, even while Quorate is down`, async () => {
     const story = await storyOf({ shards: 1, replicas });
     const others = story.node.running().filter(({ name }) => name !== 'example-1');
     for (const { name } of others) story.node.kill(name);
@@ -46,7 +46,7 @@ for (const replicas of [1, 2])
     assert.deepEqual(story.likeness.violations(), []);
   });
 
-test('a replica takes over also while the spec asks for shards, which are refused', async () => {
+test('fails over while a change of spec.shards is rejected', async () => {
   const story = await storyOf({ shards: 1, replicas: 1 });
   await story.edit({ shards: 3, config: { 'min-replicas-to-write': 2 } });
   story.node.kill('example-1');
@@ -60,7 +60,7 @@ test('a replica takes over also while the spec asks for shards, which are refuse
   assert.deepEqual(story.likeness.violations(), []);
 });
 
-test('nobody leads beside a primary whose pod was deleted by force, and whose process goes on', async () => {
+test("no split brain if the primary's pod is force-deleted and its process keeps running", async () => {
   let isFull = false;
   const story = await storyOf(
     { shards: 1, replicas: 1 },

@@ -17,9 +17,9 @@ import {
   type World,
 } from '../topology.ts';
 
-/** Who leads. No server ever begins to by itself: it is noted here first, and then told. */
+/** Chooses the primary. A server never promotes itself: the choice is stored first, then applied. */
 
-/** Nobody has any data yet, so whoever is there may lead. */
+/** There is no data yet, so any server can be the primary. */
 export const forming: Situation<World> = {
   reason: 'Forming',
   decide(world) {
@@ -29,16 +29,16 @@ export const forming: Situation<World> = {
     const first = living.find(followsNobody);
     if (living.length < notes.seeds || !first)
       return {
-        message: `${living.length} of ${notes.seeds} servers answer`,
+        message: `${living.length} of ${notes.seeds} servers respond`,
         steps: mendServices(world, false),
         requeueAfterMs: 500,
       };
-    const why = `${first.name} is the first to lead: all are there`;
+    const why = `all servers are up; promoting ${first.name} as the initial primary`;
     return { message: why, steps: lead(world, first, why), requeueAfterMs: 100 };
   },
 };
 
-/** Clients may come when all copy the primary: from then on there is data to lose. */
+/** Admits clients once all replicas are connected, because from then on there is data to lose. */
 export const formed: Situation<World> = {
   reason: 'Forming',
   decide(world) {
@@ -46,16 +46,20 @@ export const formed: Situation<World> = {
     if (!notes || notes.formed) return undefined;
     const late = replicas.filter((node) => !copying(world).some((each) => each === node));
     if (late.length > 0)
-      return wait(`waiting until ${namesOf(late)} copy ${primary?.name}`, namesOf(late).split(', '), 500);
-    const why = `${primary?.name} leads, and all others copy it`;
+      return wait(
+        `waiting for ${namesOf(late)} to replicate from ${primary?.name}`,
+        namesOf(late).split(', '),
+        500,
+      );
+    const why = `${primary?.name} is primary, and all replicas are connected`;
     const steps = [recordNotes(world, { ...notes, formed: true }, why), ...mendServices(world, true)];
     return { message: why, steps, requeueAfterMs: 100 };
   },
 };
 
 /**
- * Another one leads than is noted: it was handed over to, or somebody has put earlier notes back. Then it has the label, which is
- * taken off before another one leads; or the one that is noted was told to copy it.
+ * The actual primary differs from the stored one, after a switchover or a rollback of the stored state. Either it has
+ * the role label, which is removed before any other promotion, or the stored primary replicates from it.
  */
 export const leaderOutdated: Situation<World> = {
   reason: 'PrimaryChanged',
@@ -68,7 +72,7 @@ export const leaderOutdated: Situation<World> = {
         (primary !== undefined && follows(primary, node)),
     );
     if (!heir) return undefined;
-    const why = `${heir.name} leads, and not the one that is noted`;
+    const why = `${heir.name} is now primary; updating the stored state`;
     const found = isLeading(heir)
       ? [...takeRole(world, primaryRole, [heir.pod]), ...giveRole(primaryRole, heir.pod)]
       : [];
@@ -78,9 +82,9 @@ export const leaderOutdated: Situation<World> = {
 };
 
 /**
- * The primary is lost, or was started again. What it has confirmed with a copy is at one of its replicas, so all that it may
- * have had are turned away from it first: then none confirms anything any more, and the one that has most has it all. A
- * primary that cannot be asked takes no writes as soon as it has missed them, and only then another one leads.
+ * The primary is lost or has restarted. Every replicated write is on at least one replica, so all replicas are detached
+ * first. They then acknowledge nothing more, and the one with the highest offset has every such write. An unreachable
+ * primary rejects writes once it notices that its replicas are gone. Promotion waits for that.
  */
 export const primaryLost: Situation<World> = {
   reason: 'PrimaryLost',
@@ -88,29 +92,38 @@ export const primaryLost: Situation<World> = {
     const { primary, replicas, notes } = world;
     const leader = notes?.leader;
     if (!notes?.formed || isLeading(primary)) return undefined;
-    if (!leader) return chosenByPerson(world, 'the notes do not say who leads');
+    if (!leader) return chosenByPerson(world, 'the stored state names no primary');
     const { name } = leader;
     const alive = signOfLife(world, name);
     if (alive) return wait(alive, [name], 1000);
     const hearing = heardBy(primary, replicas);
-    if (hearing) return wait(`${name} does not answer, but ${hearing.name} hears it`, [name], 1000);
+    if (hearing)
+      return wait(
+        `primary ${name} is unreachable, but ${hearing.name} still replicates from it; not failing over`,
+        [name],
+        1000,
+      );
 
     const heirs = heirsOf(replicas, leader);
     if (typeof heirs === 'string') return withoutHeir(world, name, heirs);
     const attached = heirs.filter((node) => !followsNobody(node));
     if (attached.length > 0) {
-      const why = `${name} is lost: nobody copies it any more, so that it confirms nothing`;
+      const why = `failover: detaching replicas to fence primary ${name}`;
       const steps = attached.map((node) => turnAway(node, why));
       return { message: why, about: [name], steps, requeueAfterMs: 200 };
     }
-    // Its pod may be gone, and its process not: whoever deletes a pod by force does not wait for that.
+    // The process can outlive a force-deleted pod.
     if (!primary?.said && !heirs.every(({ said }) => said.copy.isApart))
-      return wait(`${name} is lost: waiting until it takes no writes, wherever it is`, [name], 500);
+      return wait(
+        `failover: waiting for lost primary ${name} to stop accepting writes, in case it is still running`,
+        [name],
+        500,
+      );
     const [best] = heirs
       .filter(({ said }) => said.copy.history === leader.history)
       .sort((a, b) => (b.said.copy.offset ?? 0) - (a.said.copy.offset ?? 0));
-    if (!best) return withoutHeir(world, name, 'no other has all its data');
-    const why = `${best.name} takes over from ${name}, which is lost: it has all that was confirmed with a copy`;
+    if (!best) return withoutHeir(world, name, 'no replica has all of its data');
+    const why = `failover from ${name}: promoting ${best.name}, which has every write acknowledged by a replica`;
     return { message: why, about: [name], steps: lead(world, best, why), requeueAfterMs: 100 };
   },
 };
@@ -121,57 +134,57 @@ const wait = (message: string, about: string[], requeueAfterMs: number) => ({
   requeueAfterMs,
 });
 
-/** All that may have confirmed writes to it; or why nobody can take over. */
+/** All replicas that may have acknowledged writes, or the reason why failover is unsafe. */
 function heirsOf(replicas: Node[], { followers, history }: Leader): Server[] | string {
-  if (history === undefined) return 'no other has all its data';
+  if (history === undefined) return 'no replica has all of its data';
   const heirs = replicas
     .filter(isServer)
     .filter(({ name, said }) => followers[name] === said.id && said.of !== null);
   const missing = Object.keys(followers)
     .filter((name) => !heirs.some((node) => node.name === name))
     .sort();
-  return missing.length > 0 ? `${missing.join(', ')} may have writes that no other has` : heirs;
+  return missing.length > 0 ? `${missing.join(', ')} may have writes that no other replica has` : heirs;
 }
 
-/** Then it is the one that has all the data itself. */
+/** Without a promotion candidate, only the old primary has all the data. */
 function withoutHeir(world: World, name: string, obstacle: string): Decided {
   const { primary, replicas, notes } = world;
   const heir = replicas.find((node) => node.name === notes?.leader?.heir);
   if (heir && hasReturned(heir) && !heir.said)
-    return waitFor(world, heir, `waiting for ${heir.name}: it may have taken over from ${name}`);
+    return waitFor(world, heir, `waiting for ${heir.name}: it may have replaced ${name} as primary`);
   if (heir && followsNobody(heir))
-    return chosenByPerson(world, `${name} and ${heir.name} were lost while one took over from the other`);
+    return chosenByPerson(world, `${name} and ${heir.name} were both lost during a switchover`);
   if (isServer(primary) && followsNobody(primary)) {
-    const why = `${name} leads: it has its data, and ${obstacle}`;
+    const why = `promoting ${name}: its data is intact, and ${obstacle}`;
     return { message: why, steps: lead(world, primary, why), requeueAfterMs: 100 };
   }
   if (primary && hasReturned(primary) && !primary.said)
-    return waitFor(world, primary, `waiting for ${name}, which is to lead: ${obstacle}`);
-  const fate = primary?.said ? 'was told to copy another one, which is gone' : 'is gone with its data';
+    return waitFor(world, primary, `waiting for primary ${name} to return: ${obstacle}`);
+  const fate = primary?.said ? 'was made a replica of a server that is gone' : 'is gone with its data';
   return chosenByPerson(world, `${name} ${fate}, and ${obstacle}`);
 }
 
-/** It may never return: then a person can choose one of the others, if any is there. */
+/** The member may never return, so the user can choose another running server. */
 const waitFor = (world: World, { name }: Node, message: string): Decided => ({
   ...(world.ring.nodes.some(isServer) ? chosenByPerson(world, message) : { message }),
   about: [name],
   requeueAfterMs: 1000,
 });
 
-/** A label that only a person can have put there says who leads; where the notes were lost, it is that of before. */
+/** At this point the role label was either set by the user, or predates the loss of the stored state. */
 function chosenByPerson(world: World, evidence: string): Decided {
   const { ring } = world;
   const chosen = ring.nodes.filter(isServer).filter(({ pod }) => pod.role === primaryRole);
   const [one] = chosen;
   if (one && chosen.length === 1) {
-    const why = `${one.name} is to lead: its label ${labels.role} says so`;
+    const why = `${one.name} is selected as primary by its ${labels.role} label`;
     const apart = isLeading(one) || followsNobody(one) ? [] : [turnAway(one, why)];
     return { message: why, steps: [...apart, ...noteLeader(world, leaderAt(one), why)], requeueAfterMs: 100 };
   }
   const blocked: Blocked = {
-    rule: 'a server that may lack confirmed writes leads only when a person says so',
+    rule: 'a server that may lack acknowledged writes is never promoted automatically',
     evidence,
-    action: `look what each has (${namesOf(ring.nodes)}), and choose: kubectl label pod NAME ${labels.role}=${primaryRole}; or restore a backup`,
+    action: `check the data on each server (${namesOf(ring.nodes)}) and choose a primary: kubectl label pod NAME ${labels.role}=${primaryRole}; or restore a backup`,
   };
   return { message: evidence, blocked, requeueAfterMs: 5000 };
 }

@@ -7,11 +7,11 @@ import { leastNeeded, type Node, wantedNodes } from '../../topology.ts';
 import { aloneAs, copyPrimary, goOnAlone, needCopies, noteLeader } from '../steps/plan.ts';
 import { copying, follows, isLeading, isServer, type Leader, type World } from '../topology.ts';
 
-/** Who copies the primary, and whether it takes writes that nobody copies. */
+/** Attaches and removes replicas, and manages `min-replicas-to-write`. */
 
 /**
- * Whoever copies the primary may confirm writes, so it is noted before it is told to. With each change of who does, it has to be
- * shown anew that one of them has all data.
+ * A replica can acknowledge writes, so it is stored before it is attached. After each change to the replica set, one
+ * replica must again be shown to have all data.
  */
 export const joining: Situation<World> = {
   reason: 'ReplicaJoining',
@@ -28,7 +28,7 @@ export const joining: Situation<World> = {
     ]);
     const isSame = isDeepStrictEqual(followers, leader.followers);
     if (!node && isSame) return undefined;
-    const why = node ? `${node.name}: copies ${primary.name}` : 'who copies the primary has changed';
+    const why = node ? `${node.name}: replicating from ${primary.name}` : 'the set of replicas has changed';
     return {
       message: why,
       about: [primary.name],
@@ -41,20 +41,20 @@ export const joining: Situation<World> = {
   },
 };
 
-/** That process confirms nothing any more. */
+/** That process can no longer acknowledge writes. */
 function hasEnded(replicas: Node[], name: string, id: string): boolean {
   const node = replicas.find((each) => each.name === name);
   return !node?.pod || (node.said !== undefined && node.said.id !== id);
 }
 
-/** Without replicas it would take no writes. So it is told to go on, and nobody takes over meanwhile. */
+/** Lets a primary without replicas keep accepting writes. Failover is disabled meanwhile. */
 export const alone: Situation<World> = {
   reason: 'PrimaryAlone',
   decide(world) {
     const { primary, notes } = world;
     const leader = notes?.leader;
     if (!leader || !isLeading(primary) || copying(world).length > 0) return undefined;
-    const why = `${primary.name} takes writes alone: no replica copies it`;
+    const why = `${primary.name} accepts unreplicated writes: no replica is connected`;
     const steps = goOnAlone(world, primary, leader, why);
     return steps.length === 0 ? undefined : { message: why, steps, requeueAfterMs: 500 };
   },
@@ -68,16 +68,21 @@ export const accompanied: Situation<World> = {
     if (!leader || !isLeading(primary) || copying(world).length === 0) return undefined;
     const { needsCopies, history } = primary.said.copy;
     if (needsCopies && history === leader.history) return undefined;
-    const why = `${primary.name} takes only writes that are copied: a replica has all data, and may take over`;
+    const why = `${primary.name} now requires a replica for writes: a replica has caught up, so failover is possible`;
     return { message: why, steps: needCopies(world, primary, leader, why), requeueAfterMs: 300 };
   },
 };
 
-/** What comes before a replica is taken away: if no other copies the primary, that goes on alone. */
+/** Allows unreplicated writes before the last connected replica is stopped. */
 export function without(world: World, node: Node, leader: Leader | undefined) {
   const { primary } = world;
   if (!leader || !isLeading(primary) || copying(world).some((each) => each !== node)) return [];
-  return goOnAlone(world, primary, leader, `${primary.name} takes writes alone: ${node.name} is taken away`);
+  return goOnAlone(
+    world,
+    primary,
+    leader,
+    `${primary.name} accepts unreplicated writes: ${node.name} is about to stop`,
+  );
 }
 
 export const leaving: Situation<World> = {
@@ -88,7 +93,7 @@ export const leaving: Situation<World> = {
     if (!node || ring.nodes.length <= wantedNodes(spec)) return undefined;
     // One at a time.
     if (pods.some((pod) => pod !== node.pod && isEnding(pod))) return undefined;
-    const why = `${node.name}: not wanted any more, ${ring.nodes.length} servers and ${wantedNodes(spec)} wanted`;
+    const why = `${node.name}: removing it to scale in from ${ring.nodes.length} to ${wantedNodes(spec)} servers`;
     const { pod, claim } = node;
     return {
       message: why,

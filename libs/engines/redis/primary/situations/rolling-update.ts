@@ -6,7 +6,7 @@ import { letLead } from '../steps/plan.ts';
 import { copying, isLeading, type World } from '../topology.ts';
 import { without } from './replication.ts';
 
-/** The replicas first, one after another; then one of them takes over, and the old primary is a replica, too. */
+/** Updates the replicas one at a time, switches over, then updates the old primary as a replica. */
 export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
@@ -17,13 +17,13 @@ export const rolling: Situation<World> = {
     if (!leader || !node?.pod || !renewal) return undefined;
     const [heir] = copying(world);
     if (node === primary && isLeading(primary) && heir) {
-      const why = `${heir.name}: takes over from ${primary.name}, which is to restart, as soon as all its data is there`;
+      const why = `switchover to ${heir.name} once it has caught up, because primary ${primary.name} must restart`;
       const steps = letLead(world, primary, heir, leader, why);
       return { message: why, about: [primary.name], steps, requeueAfterMs: 200 };
     }
     const held = node === primary && heldBack(world, node.pod, renewal);
     if (held) return held;
-    const why = `${node.name}: updated, because ${renewal.because}`;
+    const why = `${node.name}: updating, because ${renewal.because}`;
     const evidence = node === primary ? {} : spared(ring, node);
     const steps = [...without(world, node, leader), renew(world, node.pod, renewal, why, evidence)];
     return { message: why, steps, requeueAfterMs: 500 };

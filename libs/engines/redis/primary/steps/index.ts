@@ -4,16 +4,16 @@ import { isRedisError } from '../../errors.ts';
 import type { NodeFact } from '../../facts.ts';
 import { nobody } from '../facts.ts';
 
-/** Steps on a primary and its replicas. Each looks at them again before it does anything. */
+/** Steps for single-primary mode. Each rechecks its preconditions before acting. */
 
-/** The process that was seen, and where. */
+/** The observed process: its address and run ID. */
 export interface Process {
   ip: string;
   id: string;
 }
 
 export interface Lead extends Process {
-  /** How far it had the writes of all when it was chosen. */
+  /** Its replication offset when it was chosen. */
   offset: number | null;
 }
 
@@ -22,7 +22,7 @@ export interface CopyPrimary extends Process {
 }
 
 export interface NeedCopies extends Process {
-  /** One of these must have all that the primary has; without any, it goes on alone. */
+  /** One of these must have caught up. An empty list allows unreplicated writes. */
   copies: Process[];
 }
 
@@ -30,7 +30,6 @@ export interface LetLead extends Process {
   to: Process;
 }
 
-/** Runs with a connection to the server at that address. */
 type At = <Result>(
   ip: string,
   context: ActContext,
@@ -41,7 +40,7 @@ const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
 const done: StepOutcome = { outcome: 'done' };
 
 export function primarySteps(at: At): Record<string, StepAction> {
-  /** Runs where the very process that was seen is there. */
+  /** Runs only if the server still has the observed run ID. */
   const atSeen = (
     { ip, id }: Process,
     context: ActContext,
@@ -49,29 +48,29 @@ export function primarySteps(at: At): Record<string, StepAction> {
   ): Promise<StepOutcome> =>
     at(ip, context, async (node) => {
       const said = await node.look();
-      return said.id === id ? run(node, said) : moved('it was started again meanwhile');
+      return said.id === id ? run(node, said) : moved('the server has restarted');
     });
 
   return {
     lead: (args: Lead, context) =>
       atSeen(args, context, async (node, { of, follows, copy }) => {
-        if (of === null) return { outcome: 'nothing', detail: 'it leads already' };
+        if (of === null) return { outcome: 'nothing', detail: 'already primary' };
         if (follows !== nobody[0] || copy?.offset !== args.offset)
-          return moved('it copies another one by now');
+          return moved('the server has resumed replication');
         await node.lead();
         return done;
       }),
 
     turnAway: (args: Process, context) =>
       atSeen(args, context, async (node, { of }) => {
-        if (of === null) return moved('it leads by now');
+        if (of === null) return moved('the server is now primary');
         await node.copy(null);
         return done;
       }),
 
     copyPrimary: ({ from, ...args }: CopyPrimary, context) =>
       atSeen(from, context, async (_primary, { of }) => {
-        if (of !== null) return moved('its primary does not lead any more');
+        if (of !== null) return moved('the replication source is no longer primary');
         return atSeen(args, context, async (node) => {
           await node.copy(from.ip);
           return done;
@@ -80,7 +79,7 @@ export function primarySteps(at: At): Record<string, StepAction> {
 
     needCopies: ({ copies, ...args }: NeedCopies, context) =>
       atSeen(args, context, async (node, { of }) => {
-        if (of !== null) return moved('it does not lead any more');
+        if (of !== null) return moved('the server is no longer primary');
         await node.needCopies(copies.length > 0);
         if (copies.length === 0) return done;
         const all = await node.position();
@@ -88,12 +87,12 @@ export function primarySteps(at: At): Record<string, StepAction> {
           const { history, offset } = await at(ip, context, (copy) => copy.position());
           if (history === all.history && offset >= all.offset) return done;
         }
-        return moved('no replica has all data yet');
+        return moved('no replica has caught up yet');
       }),
 
     letLead: ({ to, ...args }: LetLead, context) =>
       atSeen(args, context, async (node, { of }) => {
-        if (of !== null) return moved('it does not lead any more');
+        if (of !== null) return moved('the server is no longer primary');
         try {
           await node.handOver(to.ip);
         } catch (error) {
@@ -101,7 +100,7 @@ export function primarySteps(at: At): Record<string, StepAction> {
           throw error;
         }
         const { of: after } = await node.look();
-        return after === null ? moved('its replica did not get all data in time') : done;
+        return after === null ? moved('the replica did not catch up in time') : done;
       }),
   };
 }

@@ -5,9 +5,9 @@ import type { Node } from '../../topology.ts';
 import { copying, type Leader, type Server, type World } from '../topology.ts';
 import type { CopyPrimary, Lead, LetLead, NeedCopies, Process } from './index.ts';
 
-/** Makes the steps of a plan that are about a primary and its replicas. Pure. */
+/** Builds plan steps for single-primary mode. */
 
-/** What clients look for: the label of the primary, and the end of its service's name. */
+/** The primary's role label, and the suffix of its Service name. */
 export const primaryRole = 'primary';
 
 const processOf = ({ pod, said }: Server): Process => ({ ip: pod.ip ?? '', id: said.id });
@@ -18,15 +18,15 @@ export function noteLeader(world: World, leader: Leader, why: string): Step[] {
   return [recordNotes(world, { ...notes, leader }, why)];
 }
 
-/** As the notes have it when it begins to lead. */
+/** The stored state of a newly promoted primary. */
 export const leaderAt = ({ name, claim }: Node): Leader => ({ name, claim: claim?.uid ?? '', followers: {} });
 
-/** The same leader, while no other is known to have its data. */
+/** The same primary, with no replica known to have caught up. */
 export const aloneAs = ({ name, claim, followers }: Leader): Leader => ({ name, claim, followers });
 
 /**
- * Lets a server lead that copies nobody. First clients find no other any more: a label that outlived the note would look like
- * the choice of a person. Then it is noted, leads, and is found.
+ * Promotes a detached server. The old role label is removed first: if it outlived the state update, it would look like
+ * a manual choice.
  */
 export function lead(world: World, node: Server, why: string): Step[] {
   const args: Lead = { ...processOf(node), offset: node.said.copy.offset };
@@ -50,7 +50,7 @@ export function copyPrimary(node: Server, primary: Server, why: string): Step {
   return { step: 'copyPrimary', subject: node.name, why, args, disruptive: true };
 }
 
-/** From then on it takes no write that no other would have, and one of these may take over. */
+/** Requires a replica for writes, then enables failover. */
 export function needCopies(world: World, primary: Server, leader: Leader, why: string): Step[] {
   const args: NeedCopies = { ...processOf(primary), copies: copying(world).map(processOf) };
   return [
@@ -59,7 +59,7 @@ export function needCopies(world: World, primary: Server, leader: Leader, why: s
   ];
 }
 
-/** The other way round: nobody may take over any more before it takes writes that no other has. */
+/** The reverse order: disables failover, then allows unreplicated writes. */
 export function goOnAlone(world: World, primary: Server, leader: Leader, why: string): Step[] {
   const args: NeedCopies = { ...processOf(primary), copies: [] };
   return [
@@ -70,7 +70,7 @@ export function goOnAlone(world: World, primary: Server, leader: Leader, why: st
   ];
 }
 
-/** A replica takes over in order. It is noted as the leader when it is. */
+/** Switches over. The replica is stored as primary only after its promotion. */
 export function letLead(world: World, primary: Server, heir: Server, leader: Leader, why: string): Step[] {
   const args: LetLead = { ...processOf(primary), to: processOf(heir) };
   return [
