@@ -5,18 +5,20 @@ import { asOurs, connectionFor, type Use } from './client/connection.ts';
 import { isRefusal } from './client/refusals.ts';
 import { ports, tlsPorts } from './pod/start.ts';
 
-/** The brokers of a cluster, for the pods of backups. Those may restart, and partitions may move meanwhile: all is tried again. */
+/**
+ * The broker client for backup and restore pods. It retries every request, because brokers may restart and partitions
+ * may move.
+ */
 
-/** For so long, in milliseconds. */
+/** The total time for retries. */
 const patienceMs = 300_000;
 const pauseMs = 500;
 
-/** How long one answer may take, in milliseconds. */
 export const answerTimeoutMs = 30_000;
 
 type Metadata = Kafka.metadataV12.MetadataResponse;
 
-/** Finds the host of a broker. It throws where there is none at present. */
+/** Resolves a broker's host, or throws if there is currently none. */
 type Where = (metadata: Metadata) => string | Promise<string>;
 
 export type Brokers = ReturnType<typeof openBrokers>;
@@ -45,12 +47,12 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal 
     }
   }
 
-  /** Another one after each failure. Controllers may be among them. */
+  /** Rotates after each failure. The hosts may include controllers. */
   const anyHost = () => hosts[turn % hosts.length] ?? '';
 
   const readMetadata: Use<Metadata> = (connection) =>
     kafka.metadataV12.api.async(connection, null, false, false).catch((error: unknown) => {
-      // A partition without a leader is an error in an answer that is whole.
+      // A leaderless partition raises an error, but the response is complete.
       if (error instanceof kafka.ResponseError && isRefusal(error, 'LEADER_NOT_AVAILABLE'))
         return error.response as Metadata;
       throw error;
@@ -88,7 +90,9 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal 
       patiently(({ brokers }) => Promise.all(brokers.map(({ host }) => once(host, use)))),
     atLeader: <Value>(topic: string, index: number, use: Use<Value>) =>
       at((metadata) => leaderOf(metadata, topic, index), use),
-    /** The same; `undefined` where the topic has been deleted. Only for topics that all brokers have known of. */
+    /**
+     * Like `atLeader`, but returns `undefined` for a deleted topic. Use it only for topics that all brokers have seen.
+     */
     whileThere: <Value>(topic: string, index: number, use: Use<Value>) =>
       patiently(async (metadata) =>
         metadata.topics.some(({ name }) => name === topic)
@@ -108,16 +112,15 @@ export function openBrokers(kafka: typeof Kafka, hosts: string[], { tls, signal 
   };
 }
 
-/** What stands for these ends of a partition in place of a time. */
+/** The ListOffsets timestamps for the earliest and latest offset. */
 export const ends = { first: -2n, last: -1n };
 
-/** The offset at that end of a partition. */
 export const offsetAt =
   (name: string, partitionIndex: number, timestamp: bigint): Use<bigint> =>
   async (connection, kafka) => {
     const asked = [{ name, partitions: [{ partitionIndex, currentLeaderEpoch: -1, timestamp }] }];
     const { topics } = await kafka.listOffsetsV7.api.async(connection, -1, 0, asked);
     const offset = topics[0]?.partitions[0]?.offset;
-    if (offset === undefined) throw new Error(`${name}-${partitionIndex} tells no offset`);
+    if (offset === undefined) throw new Error(`no offset was returned for ${name}-${partitionIndex}`);
     return offset;
   };

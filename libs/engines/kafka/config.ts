@@ -2,21 +2,21 @@ import type { z } from 'zod';
 import { refuseSettings } from '../../members/spec/fields.ts';
 import { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
 
-/** `spec.config`: Kafka's own settings, as in server.properties. Pure. */
+/** Validates and renders `spec.config`. */
 
 type Settings = Record<string, unknown>;
 
-/** Settings that Quorate makes itself; with another value members would lose each other, or their data. */
+/** Managed by Quorate. Another value would disconnect the members or lose their data. */
 const own =
   /^(process\.roles|node\.id|broker\.id(\..*)?|(advertised\.)?listeners|listener\.security\.protocol\.map|inter\.broker\..*|controller\.(quorum\.(voters|bootstrap\.servers|auto\.join\.enable)|listener\.names)|(metadata\.)?log\.dirs?)$/;
 
 export const checkSettings = refuseSettings((name, value) => {
   if (own.test(name)) return 'Quorate sets this itself: remove it';
-  if (!/^[a-z][A-Za-z0-9_.-]*$/.test(name)) return 'is no setting of Kafka';
+  if (!/^[a-z][A-Za-z0-9_.-]*$/.test(name)) return 'is not a Kafka setting';
   return propertyProblem(value);
 });
 
-/** With `spec.tls`, also these: with other certificates, members would not trust each other. */
+/** Also managed with `spec.tls`: members would not trust each other with other certificates. */
 const ownOfTls =
   /^(listener\.name\.[^.]+\.)?ssl\.(keystore|truststore|key|engine|client\.auth|endpoint\.identification)\b/;
 
@@ -35,7 +35,7 @@ export function checkTlsSettings(
 
 const least = 'min.insync.replicas';
 
-/** Each partition has three copies where there are as many members, and takes writes while all but one are in sync. */
+/** Defaults: a replication factor of up to 3, and a minimum ISR of one less. */
 export function copiesFor(members: number): Settings {
   const copies = Math.min(3, members);
   const inSync = Math.max(1, copies - 1);
@@ -50,11 +50,11 @@ export function copiesFor(members: number): Settings {
   };
 }
 
-/** How many copies of a partition must be in sync for it to take writes, unless its topic says otherwise. */
+/** The cluster-wide min.insync.replicas. */
 export const leastInSync = (settings: Settings = {}, members: number): number =>
   Number({ ...copiesFor(members), ...settings }[least]);
 
-/** As server.properties has them. */
+/** Renders the settings in server.properties format. */
 export const configText = (settings: Settings = {}, members: number): string =>
   Object.entries({ ...copiesFor(members), ...settings })
     .sort(([a], [b]) => (a < b ? -1 : 1))

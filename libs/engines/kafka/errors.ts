@@ -1,6 +1,5 @@
 import { entry, errorsOf } from '../../errors/catalogue.ts';
 
-/** The errors of Kafka's servers. */
 export const { make: kafkaError, is: isKafkaError } = errorsOf({
   KAFKA_UNREACHABLE: entry(
     true,

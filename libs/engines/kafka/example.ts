@@ -9,11 +9,11 @@ export const example: Example = {
   servers,
   tries: [
     [
-      'Look at it; describe says what was done and why:',
+      'Inspect the cluster; describe shows what Quorate did and why:',
       'kubectl get kafkas,pods && kubectl describe kafka example-kafka',
     ],
     [
-      'Grow it to four members, and watch partitions move there:',
+      'Scale out to four members, and watch the partitions rebalance:',
       'kubectl scale kafka example-kafka --replicas=4',
     ],
     [

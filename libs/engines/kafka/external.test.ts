@@ -16,7 +16,7 @@ async function storyOf(given: object) {
   const likeness = kafkaLikeness(() => node.disks());
   const node = simulatedNode('kafka', likeness);
   const engine = kafka.connectedTo(likeness.connect) as Engine;
-  /** Steps that Kubernetes refuses, and to what. */
+  /** Steps that Kubernetes rejects, with their subjects. */
   const refused = new Set<string>();
   const judged = (name: string): StepAction => {
     const step = engine.steps[name];
@@ -36,7 +36,7 @@ async function storyOf(given: object) {
       .map(({ metadata }) => metadata.name.replace('example-', ''))
       .filter((name) => name.startsWith('external'))
       .sort();
-  /** How often a pod was made since it was last asked. */
+  /** Counts the pods created since the last call. */
   let seen = 0;
   const madePods = () => {
     const all = node.kube.writes.filter((write) => write.startsWith('create Pod')).length;
@@ -55,7 +55,7 @@ async function storyOf(given: object) {
 
 const none = undefined;
 
-test('each member restarts once when clients outside are let in, and once when they are not', async () => {
+test('enabling and disabling external access each restart every member once', async () => {
   const { edit, settle, services, madePods, addresses } = await storyOf({});
   edit({ externalAccess: { type: 'NodePort', host: 'nodes.example' } });
   await settle();
@@ -76,7 +76,7 @@ test('each member restarts once when clients outside are let in, and once when t
   assert.deepEqual([services(), addresses()], [[], [none, none, none]]);
 });
 
-test('a cluster that begins with ports of the nodes, or with names, needs no restart for them', async () => {
+test('a cluster created with node ports or host names needs no restart for them', async () => {
   for (const externalAccess of [
     { type: 'NodePort', host: '192.0.2.1' },
     { type: 'LoadBalancer', host: 'kafka.example' },
@@ -87,7 +87,7 @@ test('a cluster that begins with ports of the nodes, or with names, needs no res
   }
 });
 
-test('a member joins although there is no port for clients outside, and restarts when there is one', async () => {
+test('a member joins without an external port, and restarts once it has one', async () => {
   const externalAccess = { type: 'NodePort', host: 'nodes.example' };
   const { edit, until, settle, refused, pods, addresses } = await storyOf({ externalAccess });
   refused.add('applyService example-external-4');
@@ -100,7 +100,7 @@ test('a member joins although there is no port for clients outside, and restarts
   assert.match(addresses()[3] ?? '', /^nodes\.example/);
 });
 
-test('as long as no certificate is good for another name, clients outside come by the one of before', async () => {
+test('the old external name is advertised until the certificate covers the new one', async () => {
   const named = (host: string) => [1, 2, 3].map((number) => `example-${number}.${host}:9097`);
   const externalAccess = { type: 'LoadBalancer', host: 'kafka.example' };
   const { edit, until, pass, settle, refused, pods, addresses } = await storyOf({ externalAccess });
@@ -118,7 +118,7 @@ test('as long as no certificate is good for another name, clients outside come b
   assert.deepEqual(addresses(), named('other.example'));
 });
 
-test('services have the annotations that are asked for, and lose those that are not any more', async () => {
+test('Service annotations are added and removed with the spec', async () => {
   const annotations = { 'cloud.example/internal': 'true' };
   const externalAccess = { type: 'LoadBalancer', host: 'kafka.example' };
   const { node, edit, settle } = await storyOf({ externalAccess: { ...externalAccess, annotations } });
@@ -133,7 +133,7 @@ test('services have the annotations that are asked for, and lose those that are 
   assert.deepEqual([present()['cloud.example/internal'], present()[record]], [none, none]);
 });
 
-test('a spec is refused by which everybody could come from outside, or nobody', () => {
+test('rejects external access that is unauthenticated or unusable', () => {
   const problemOf = (externalAccess: object, others: object = { tls: {}, users: [] }) =>
     kafkaSpec.safeParse({ externalAccess, ...others }).error?.issues[0]?.message;
   const named = { type: 'LoadBalancer', host: 'kafka.example' };
@@ -142,7 +142,7 @@ test('a spec is refused by which everybody could come from outside, or nobody', 
   assert.equal(problemOf(named), undefined);
 });
 
-test('a name is refused that leaves no room for those of the services', async () => {
+test('rejects a cluster name that would make the Service names too long', async () => {
   const { template } = kafkaRules;
   const externalAccess = { type: 'LoadBalancer', host: 'kafka.example' };
   const blockedWith = (spec: object) =>

@@ -14,7 +14,7 @@ const partition = (topic: string, copies: number[], inSync: number[], leader = i
   inSync,
 });
 
-test('a partition whose copies are lost holds up no other one', () => {
+test('a partition whose replicas are lost does not block the others', () => {
   const partitions = [partition('kept', [1, 2, 4], [1, 2]), partition('lost', [4], [], undefined)];
   const fact = partitionsFact(partitions, [1, 2, 3], () => 2);
   assert.deepEqual(fact.copies, { 1: 1, 2: 1, 4: 1 });
@@ -26,11 +26,11 @@ test('a partition whose copies are lost holds up no other one', () => {
   );
 });
 
-test('as many controllers vote as survive the most losses', () => {
+test('the number of voters maximizes fault tolerance', () => {
   assert.deepEqual([1, 2, 3, 4, 5, 6, 50].map(votersFor), [1, 2, 3, 3, 5, 5, 5]);
 });
 
-test('all but one copy must be in sync, unless the spec says otherwise', () => {
+test('min.insync.replicas defaults to the replication factor minus one', () => {
   assert.deepEqual(
     [1, 2, 3, 9].map((members) => leastInSync(undefined, members)),
     [1, 1, 2, 2],

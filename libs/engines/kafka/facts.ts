@@ -3,71 +3,69 @@ import type { Answer } from '../../reconciler/contract.ts';
 import type { TopicsFact } from './topics.ts';
 import type { UsersSaid } from './users.ts';
 
-/** What the members of Kafka say, as facts. What changes while nothing happens is left out. Pure. */
+/** Facts reported by Kafka members. Values that change in a steady state are omitted. */
 
 export type KafkaSaid = Answer<MemberFact>;
 
 export interface KafkaFacts extends Facts<KafkaSaid> {
-  /** Those that the spec asks for, as the leader tells of them. */
+  /** The actual state of the topics in the spec. */
   topics?: Answer<TopicsFact>;
-  /** Where the spec has users. */
+  /** Set only if the spec has users. */
   access?: Answer<UsersSaid>;
 }
 
 export interface MemberFact {
-  /** Of the controllers, by its own word; `broker` if it is none. */
+  /** Its self-reported role in the controller quorum, or `broker` if it is not a controller. */
   role: 'leader' | 'follower' | 'broker';
-  /** The leader alone tells it. */
+  /** Reported only by the active controller. */
   quorum?: QuorumFact;
-  /** The leader tells it if it is a broker, too. Else each broker does. */
+  /** Reported by the active controller if it is also a broker, and otherwise by each broker. */
   ofBrokers?: BrokersFact;
 }
 
-/** What all members are together. */
 export type OverviewFact = QuorumFact & BrokersFact;
 
 export interface QuorumFact {
-  /** Of two that say they lead, the one with the higher epoch does. */
+  /** If two controllers claim leadership, the higher epoch wins. */
   epoch: number;
-  /** The controllers that vote, and those that follow without a vote. Brokers are among these. */
+  /** The observers include brokers. */
   voters: ControllerFact[];
   observers: ControllerFact[];
-  /** By which of its listeners all know each controller that votes, by the number of its member. */
+  /** The registered listener names of each voter, by node ID. */
   listeners: Record<string, string[]>;
 }
 
 export interface BrokersFact {
-  /** The numbers of the members whose brokers take part. */
+  /** The IDs of the live brokers. */
   brokers: number[];
-  /** In which zone each of them is, where they know. */
+  /** The rack of each broker that has one. */
   zones?: Zones;
   partitions: PartitionsFact;
-  /** How many partitions could move now so that members have equally much. */
+  /** How many partitions the next rebalancing round would move. */
   uneven: number;
-  /** What a member sends and receives at most for partitions that move, in bytes a second; `null` without a limit. */
+  /** The reassignment throttle per broker, in bytes per second. `null` if unset. */
   rate: number | null;
   /**
-   * How many copies of a partition must be in sync, where the cluster itself keeps that: then it wins over the settings of members.
-   * New clusters do from 4.1 on, and older ones as soon as they use the features of such a version.
+   * The dynamic cluster-wide min.insync.replicas, which overrides the static config. Clusters have it if they were
+   * created on 4.1 or later, or upgraded to those features.
    */
   leastInSync: number | null;
-  /** Features that members could use and do not: the level that is used, and the one that they know. */
+  /** Upgradable features, with their finalized and highest supported levels. */
   held: Record<string, [used: number, known: number]>;
 }
 
 export interface ControllerFact {
-  /** The number of its member. */
+  /** The node ID. */
   number: number;
-  /** Names its disk: with another one it is another controller. */
+  /** The directory ID. With a new disk, a controller has a new identity. */
   directory: string;
-  /** It has what the leader has, but for the last seconds. */
+  /** It caught up with the leader within the last few seconds. */
   isCurrent: boolean;
 }
 
-/** By the number of the member. */
+/** By node ID. */
 export type Zones = Record<string, string>;
 
-/** What brokers say of where they are. */
 export function zonesFact(brokers: { nodeId: number; rack?: string | null | undefined }[]): {
   zones?: Zones;
 } {
@@ -75,49 +73,46 @@ export function zonesFact(brokers: { nodeId: number; rack?: string | null | unde
   return known.length > 0 ? { zones: Object.fromEntries(known) } : {};
 }
 
-/** Which form the controllers' log has. */
 export const metadataVersion = 'metadata.version';
 
 /**
- * The log has none. Kafka 3.9 takes that for the first version that there was, and members of Kafka 4 end at once. It happens where the
- * first controller that led lost that role before the others had what it wrote, and led again while the log was still empty
- * (KAFKA-20839).
+ * Kafka 3.9 treats a missing metadata.version as the oldest one, and Kafka 4 exits immediately. It goes missing if the
+ * first active controller loses leadership before its records are replicated, and regains it while the log is still
+ * empty (KAFKA-20839).
  */
 export const lacksMetadataVersion = ({ held }: BrokersFact): boolean => (held[metadataVersion]?.[0] ?? 2) < 2;
 
-/** Of those that have a leader, but for `leaderless`. */
+/** Except for `leaderless`, the counts cover only partitions that have a leader. */
 export interface PartitionsFact {
-  /** How many copies each member has, or is to have, by its number. */
+  /** Assigned replicas per broker, counting reassignments as complete. */
   copies: Record<string, number>;
-  /** Without these members, so many partitions would have fewer copies in sync than they need. */
+  /** Per broker: the partitions that would fall below min.insync.replicas without it. */
   needed: Record<string, number>;
-  /** Of so many partitions this member alone has all messages; absent where there are none. */
+  /** Per broker: the partitions for which it is the only in-sync replica. */
   sole?: Record<string, number>;
-  /** Of so many partitions this member has a copy that is not in sync; absent where there are none. */
+  /** Per broker: its out-of-sync replicas. */
   behind?: Record<string, number>;
-  /** How many are on their way to members that are there. */
+  /** Partitions being reassigned to live brokers. */
   moving: number;
-  /** The most copies that a partition has. */
+  /** The highest replication factor. */
   mostCopies: number;
-  /** How many have no leader, and the first of them. */
   leaderless: number;
   firstLeaderless?: string;
 }
 
-/** A partition, as the members know it. The first of `copies` leads where it can. */
+/** The first of `copies` is the preferred leader. */
 export interface Partition {
   topic: string;
   index: number;
-  /** The number of the member that leads it. */
   leader: number | undefined;
-  /** Who has a copy, or gets one; those that are about to lose theirs included. */
+  /** All replicas, including those being added or removed. */
   copies: number[];
-  /** Who is to have one, when nothing moves any more. */
+  /** The replicas after reassignment. */
   wanted: number[];
   inSync: number[];
 }
 
-/** Without a leader nothing moves. */
+/** A leaderless partition cannot be reassigned. */
 export const isLed = ({ leader }: Partition): boolean => leader !== undefined;
 
 export const nameOf = ({ topic, index }: Partition): string => `${topic}-${index}`;
@@ -125,8 +120,8 @@ export const nameOf = ({ topic, index }: Partition): string => `${topic}-${index
 export const isMoving = ({ copies, wanted }: Partition): boolean => copies.join() !== wanted.join();
 
 /**
- * `leastOf`: how many copies of a topic's partitions must be in sync for it to take writes; it is asked of topics alone that have
- * copies behind. A partition with as few copies as that stops in any case when one of them does.
+ * `leastOf` returns a topic's min.insync.replicas, and is called only for under-replicated topics. It is capped below
+ * the replication factor, because at that value any restart blocks writes anyway.
  */
 export function partitionsFact(
   partitions: Partition[],
@@ -166,15 +161,14 @@ export function partitionsFact(
   };
 }
 
-/** Whether this member has what the leader has, and so can tell of partitions. */
+/** Whether this member's metadata is current, so that its view of partitions is reliable. */
 export const isCurrent = ({ voters, observers }: QuorumFact, number: number): boolean =>
   [...voters, ...observers].some((each) => each.number === number && each.isCurrent);
 
-/** Why the member of this number cannot be away for a moment, if so. */
+/** Why this member cannot be restarted now. */
 export function whyNeeded({ partitions, voters }: OverviewFact, number: number): string | undefined {
   const needing = partitions.needed[number];
-  if (needing !== undefined)
-    return `${needing} partitions would have fewer copies in sync than they need for writes`;
+  if (needing !== undefined) return `${needing} partitions would fall below min.insync.replicas`;
   const behind = voters.find((voter) => voter.number !== number && !voter.isCurrent);
   return behind && `the controller of member ${behind.number} has not caught up`;
 }

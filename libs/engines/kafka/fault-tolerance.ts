@@ -3,7 +3,7 @@ import type { Margin } from '../../reconciler/contract.ts';
 import type { KafkaFacts } from './facts.ts';
 import { kafkaRules } from './rules.ts';
 
-/** Of the group that has the fewest members to spare: neither controllers nor brokers stand in for the others. Pure. */
+/** The fault tolerance of the weaker group. Controllers and brokers cannot substitute for each other. */
 export function margin(facts: KafkaFacts): Margin | undefined {
   const { pods } = facts;
   if (!pods.ok) return undefined;

@@ -25,7 +25,7 @@ const lose = (...objects: KubeObject[]) => {
   for (const { metadata } of objects) metadata.deletionTimestamp = new Date(0).toISOString();
 };
 
-test('a change of the pods of controllers restarts no broker', async () => {
+test('a change to the controller pods restarts no broker', async () => {
   const { edit, settle, pods } = await begun({ members: 2, controllers: { members: 1 } });
   const before = pods().map(({ metadata }) => metadata.uid);
   edit(kafkaSpec.parse({ members: 2, controllers: { members: 1, pod: { priorityClassName: 'high' } } }));
@@ -37,7 +37,7 @@ test('a change of the pods of controllers restarts no broker', async () => {
   assert.equal(changed.length, 1);
 });
 
-test('a broker alone that finds no leader starts anew; whoever votes waits for the others', async () => {
+test('without an active controller, a dedicated broker restarts and a voter keeps waiting', async () => {
   const { pods } = await begun({ members: 1, controllers: { members: 1 } });
   const patience = pods().map(({ metadata, spec }) => [
     metadata.labels?.[labels.group],
@@ -46,14 +46,14 @@ test('a broker alone that finds no leader starts anew; whoever votes waits for t
   assert.deepEqual(Object.fromEntries(patience), { controller: '86400000', broker: '120000' });
 });
 
-test('a member stays in its group, whatever label somebody gives it', async () => {
+test('relabelling a member does not change its group', async () => {
   const { settle, pods, groups } = await begun({ members: 1, controllers: { members: 1 } });
   for (const { metadata } of pods()) Object.assign(metadata.labels ?? {}, { [labels.group]: 'broker' });
   await settle();
   assert.deepEqual(groups(), ['1 controller', '2 broker']);
 });
 
-test('controllers get no pods of their own later, and lose none: it is said, and nothing is touched', async () => {
+test('adding or removing spec.controllers later is reported and changes nothing', async () => {
   for (const [before, after] of [
     [undefined, {}],
     [{}, undefined],
@@ -66,24 +66,24 @@ test('controllers get no pods of their own later, and lose none: it is said, and
   }
 });
 
-test('when all brokers are gone with their disks, a new one tells which partitions are lost', async () => {
+test('if all brokers and their disks are lost, a new broker reports the lost partitions', async () => {
   const { node, pods, until } = await begun({ members: 2, controllers: { members: 1 } });
   const all = [...pods(), ...node.kube.kept(resourceTypes.claim)];
   lose(...all.filter(({ metadata }) => metadata.labels?.[labels.group] === 'broker'));
-  const { blocked } = await until('a person is asked', ({ reason }) => reason === 'PartitionsLost');
+  const { blocked } = await until('the plan is blocked', ({ reason }) => reason === 'PartitionsLost');
   assert.match(blocked?.evidence ?? '', /^4 partitions have no leader/);
 });
 
-test('a broker that is to leave stays while moves are paused, and leaves when they go on', async () => {
+test('removing a broker waits while reassignment is paused, then completes', async () => {
   const { edit, until, settle, groups, likeness } = await begun({ members: 4, controllers: { members: 1 } });
   edit({ members: 3 });
   await until('partitions move', ({ steps }) => steps.some(({ step }) => step === 'movePartitions'));
   edit({ moveRate: '0' });
   await until('it is paused', ({ message }) =>
-    /^example-5: 4 brokers, 3 wanted: \d copies .* paused/.test(message),
+    /^example-5: 4 brokers, 3 desired: reassigning \d partition replicas .* paused/.test(message),
   );
   edit({ topics: [{ name: 'new', partitions: 1 }] });
-  await until('all else goes on', ({ steps }) => steps.some(({ step }) => step === 'changeTopics'));
+  await until('other work continues', ({ steps }) => steps.some(({ step }) => step === 'changeTopics'));
   edit({ moveRate: '1Mi' });
   await settle();
   assert.deepEqual(groups(), ['1 controller', '2 broker', '3 broker', '4 broker']);

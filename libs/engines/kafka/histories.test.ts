@@ -22,7 +22,7 @@ const accesses: KafkaSpec['externalAccess'][] = [
   { type: 'LoadBalancer', host: 'kafka.example' },
 ];
 
-/** Each member sends clients outside to a service of its own, where the spec asks for that, and there is no service too many. */
+/** With external access, each member advertises its own Service. There are no extra Services. */
 function isReachedOutside(node: SimulatedNode, { externalAccess, members }: KafkaSpec): boolean {
   const services = node.kube.kept(resourceTypes.service).filter((service) => externalFact(service));
   if (!externalAccess) return services.length === 0;
@@ -43,7 +43,7 @@ function isReachedOutside(node: SimulatedNode, { externalAccess, members }: Kafk
   );
 }
 
-test('whatever happens, no confirmed message is lost, no partition stops for a restart, and members get what is theirs', () =>
+test('under random faults, no acknowledged message is lost, no restart blocks a partition, and members converge to the spec', () =>
   tellStories(
     {
       file: 'libs/engines/kafka/histories.test.ts',
@@ -92,7 +92,7 @@ test('whatever happens, no confirmed message is lost, no partition stops for a r
           return (resource?.['spec'] as typeof spec | undefined)?.members ?? 0;
         };
         const engine = kafka.connectedTo(likeness.connect) as Engine;
-        /** Quorate itself never takes a member away without which a partition would take no messages. */
+        /** Quorate must never stop a member that a partition needs for writes. */
         const judged =
           (step: StepAction | undefined): StepAction =>
           async (args: { name: string }, context) => {
@@ -102,7 +102,7 @@ test('whatever happens, no confirmed message is lost, no partition stops for a r
             const isNeeded = isUp && likeness.isNeeded(args.name);
             const done = (await step?.(args, context)) ?? { outcome: 'moved', detail: '' };
             if (isNeeded && done.outcome === 'done')
-              likeness.violations.push(`${args.name} was taken away, and partitions needed it`);
+              likeness.violations.push(`${args.name} was stopped while partitions needed it`);
             return done;
           };
         const { setImage, deletePod } = engine.steps;
@@ -119,7 +119,7 @@ test('whatever happens, no confirmed message is lost, no partition stops for a r
             isReachedOutside(node, wanted) &&
             likeness.isWhole(names(), votersFor(wanted.controllers?.members ?? wanted.members)) &&
             (!wanted.users || hasUsers(likeness.users().access, wanted)) &&
-            // The last round of either way waits until applications have read of it.
+            // In both directions, the last restart waits for applications to read the new connection details.
             (reason === announced.reason ||
               likeness.listeners().join() === (wanted.tls ? 'CLIENT_TLS' : 'CLIENT')),
           isRecoverable: () => likeness.isRecoverable(members()),

@@ -12,10 +12,9 @@ import { kafkaLikeness } from './simulator/simulator.ts';
 import { kafkaSteps } from './steps/index.ts';
 import { overviewOf } from './topology.ts';
 
-/** How long a broker may take to tell of topics, in milliseconds. */
 const answerTimeoutMs = 5000;
 
-/** The topics that the spec asks for and the users, as a broker knows them; and the pods that bring a backup. */
+/** Observes the topics in the spec, the users, and the restore pods. */
 async function observeMore(
   facts: KafkaFacts,
   context: ObserveContext,
@@ -38,7 +37,6 @@ async function observeMore(
   };
 }
 
-/** Kafka. runbook.ts says how it is operated. */
 export const engine = defineEngine({
   planner,
   rules: kafkaRules,

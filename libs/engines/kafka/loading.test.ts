@@ -19,7 +19,7 @@ const origin = formatOrigin({
   image: 'quorate',
 });
 
-test('no client is led to a restored cluster before all of its backup is there, whatever becomes of the pod that brings it', async () => {
+test('a restored cluster gets no clients until the restore completes, even if the restore pod fails', async () => {
   const likeness = kafkaLikeness(() => node.disks());
   const node = simulatedNode('kafka', likeness);
   const { until, settle, pods } = storyWith(
@@ -39,7 +39,7 @@ test('no client is led to a restored cluster before all of its backup is there, 
       );
   async function ends(phase: string, words: object): Promise<void> {
     await until(
-      'a pod brings it',
+      'a restore pod exists',
       () =>
         loader()?.metadata.deletionTimestamp === undefined &&
         JSON.stringify(loader()?.['status'] ?? {}).includes('Running'),
@@ -58,7 +58,7 @@ test('no client is led to a restored cluster before all of its backup is there, 
 
   await ends('Failed', { code: 'KAFKA_UNREACHABLE', message: 'no answer', retryable: true });
   await ends('Failed', { code: 'BACKUP_DAMAGED', message: 'its checksum differs', retryable: false });
-  const { blocked, status } = await until('a person is asked', (plan) => plan.blocked !== undefined);
+  const { blocked, status } = await until('the plan is blocked', (plan) => plan.blocked !== undefined);
   assert.match(blocked?.evidence ?? '', /its checksum differs$/);
   assert.partialDeepStrictEqual(status?.conditions, [{ type: 'Available', status: 'False' }]);
   node.kube.remove(resourceTypes.pod, loader() ?? assert.fail());

@@ -7,7 +7,7 @@ export const downloads: Downloads = {
   lists: Object.fromEntries(
     ['3.9.2', '4.4.0'].map((version) => [version, join(folder, `${version}.sha256`)]),
   ),
-  // As in its own image.
+  // The layout of the official image.
   folders: () => ({ '/opt/kafka/libs': '.', '/opt/kafka/bin': join(folder, 'bin') }),
 };
 

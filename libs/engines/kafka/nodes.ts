@@ -2,7 +2,7 @@ import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
 import { majorityServes, type Survives } from '../../members/nodes/survival.ts';
 import { nameIn, numberIn, type Overview, type World } from './topology.ts';
 
-/** What Kafka needs when a node is lost. A broker moves the leadership of its partitions itself when it is evicted. Pure. */
+/** Handles the loss of a Kubernetes node. An evicted broker transfers its partition leadership itself. */
 
 const keepsQuorum = (world: World, { voters }: Overview, lost: string[]): boolean =>
   majorityServes(
@@ -11,7 +11,7 @@ const keepsQuorum = (world: World, { voters }: Overview, lost: string[]): boolea
     voters.map(({ number }) => nameIn(world, number)),
   );
 
-/** Two brokers may hold two copies of a partition, unless they are in one of at least three racks. */
+/** Two brokers may hold replicas of the same partition, unless they share one of at least three racks. */
 export const survives: Survives<World> = (world, lost) => {
   const { overview } = world;
   if (!overview || !keepsQuorum(world, overview, lost)) return false;
@@ -25,8 +25,7 @@ export const survives: Survives<World> = (world, lost) => {
 
 export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   const { overview } = world;
-  if (!overview || !keepsQuorum(world, overview, [name]))
-    return 'the other controllers are no majority that serves';
+  if (!overview || !keepsQuorum(world, overview, [name])) return 'the remaining controllers have no quorum';
   const { leaderless, firstLeaderless, sole, needed } = overview.partitions;
   if (leaderless > 0) return `${leaderless} partitions have no leader, e.g. ${firstLeaderless}`;
   const number = numberIn(world, { name });

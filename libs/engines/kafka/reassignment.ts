@@ -1,25 +1,24 @@
 import { isLed, isMoving, nameOf, type Partition, type Zones } from './facts.ts';
 
-/** Which partitions are to move, and where to. Pure. */
+/** Plans partition reassignments. */
 
 export interface Move {
   topic: string;
   index: number;
-  /** Who has a copy now, and who is to have one. */
+  /** The current and the target replicas. */
   before: number[];
   after: number[];
 }
 
-/** So many move at a time, so that a pause takes effect soon. */
+/** Small batches let a pause take effect quickly. */
 export const mostAtOnce = 50;
 
 type Copies = Record<string, number>;
 
-/** In how many zones these members are, as far as they know theirs. */
 const zonesIn = (members: number[], zones: Zones): number =>
   new Set(members.flatMap((number) => zones[number] ?? [])).size;
 
-/** How many copies are with others than these members. */
+/** The number of replicas on brokers other than these. */
 export const copiesElsewhere = (copies: Copies, members: number[]): number =>
   Object.entries(copies).reduce(
     (sum, [number, each]) => sum + (members.includes(Number(number)) ? 0 : each),
@@ -27,12 +26,12 @@ export const copiesElsewhere = (copies: Copies, members: number[]): number =>
   );
 
 /**
- * The next moves, until these members have all copies, and each its share. A copy goes to whoever has the fewest, and takes the
- * place of the one before, also as the one that leads. No partition is in fewer zones afterwards only to give members equally
- * much. Zones count once all members know theirs.
+ * The next batch of moves that drains all other brokers and balances these. A replica goes to the broker with the
+ * fewest and keeps its position, including that of preferred leader. Balancing never reduces a partition's zone spread.
+ * Zones count only once all brokers have one.
  */
 export function nextMoves(partitions: Partition[], members: number[], known: Zones = {}): Move[] {
-  // The only one that knows its zone would get every copy.
+  // Otherwise the only broker with a zone would get every replica.
   const zones = members.every((number) => known[number] !== undefined) ? known : {};
   const ordered = partitions.filter(isLed).sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
   const wanted = new Map(ordered.map((partition) => [partition, partition.wanted]));
@@ -62,7 +61,7 @@ export function nextMoves(partitions: Partition[], members: number[], known: Zon
     }
   }
 
-  // Members that have a little less than others are left as they are: each new topic would move partitions else.
+  // Tolerate a small imbalance, or every new topic would trigger a reassignment.
   const share = Math.floor((0.9 * [...wanted.values()].flat().length) / members.length);
   const count = (member: number) => copies.get(member) ?? 0;
   const nextGift = () => {
@@ -91,7 +90,7 @@ export function nextMoves(partitions: Partition[], members: number[], known: Zon
   }));
 }
 
-/** Kafka limits what copies that it is told of send and receive, each as `<partition>:<member>`. */
+/** Kafka throttles only the listed replicas, each given as `<partition>:<member>`. */
 export function throttledCopies(moves: Move[]): Map<string, { senders: string; receivers: string }> {
   const listed = (some: Move[], of: (move: Move) => number[]) =>
     some.flatMap((move) => of(move).map((number) => `${move.index}:${number}`)).join();

@@ -1,7 +1,7 @@
 import type { Tie } from '../../reconciler/contract.ts';
 import { isCurrent, type KafkaSaid } from './facts.ts';
 
-/** The leader of the controllers tells how far each member is with what they agree on, and a broker how far it is with its partitions. */
+/** The active controller reports metadata lag, and a broker reports partition lag. */
 export function tie(_said: KafkaSaid, name: string, all: Record<string, KafkaSaid>): Tie {
   const members = Object.entries(all)
     .flatMap(([member, said]) => (said.ok ? [{ member, ...said.value }] : []))

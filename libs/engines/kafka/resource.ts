@@ -13,7 +13,7 @@ import { app, checkUsers, users } from './users.ts';
 const mostBrokers = 50;
 export const mostMembers = mostBrokers + 5;
 
-/** Those of members, where controllers have pods of their own. */
+/** The member groups with dedicated controllers. */
 export const groups = { controller: 'controller', broker: 'broker' } as const;
 
 const controllers = z
@@ -23,7 +23,7 @@ const controllers = z
       .int()
       .min(1)
       .max(5)
-      .refine((count) => count % 2 === 1, '1, 3 or 5: an even number survives no more losses than one less')
+      .refine((count) => count % 2 === 1, 'must be 1, 3 or 5: an even number adds no fault tolerance')
       .default(3)
       .describe('Number of controllers: 1, 3 or 5. All are voters.'),
     storage: z

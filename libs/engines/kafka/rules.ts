@@ -23,10 +23,9 @@ import { app } from './users.ts';
 import { usersOption, usersPort } from './users-listener.ts';
 import { takenBy } from './users-migration.ts';
 
-/** The numbers of the members that it is to find: controllers. Where its own is among them, it begins the cluster with them. */
+/** The IDs of the controllers to contact. If they include the member's own, they are the initial voters. */
 export type Start = number[];
 
-/** What has to be known of Kafka to make its members. */
 export const kafkaRules: Rules<KafkaSpec, KafkaSaid, Start> = {
   name: 'kafka',
   resource: kafkaResource,
@@ -44,7 +43,7 @@ export const kafkaRules: Rules<KafkaSpec, KafkaSaid, Start> = {
   role: (said) => (said.ok ? said.value.role : undefined),
 };
 
-/** That of the user whom the official image runs as, so that he may write to a new volume. */
+/** The group of the official image's user, so that it can write to a new volume. */
 const fsGroup = 1000;
 
 const podOf = (asked: PodSpec = {}): PodSpec => ({
@@ -85,7 +84,7 @@ function template(spec: KafkaSpec): Template {
   };
 }
 
-/** Kafka's ids are sixteen bytes. The same name gives the same, so that every member of a cluster is given that of the others. */
+/** A 16-byte Kafka ID. It is derived from the name, so that all members compute the same one. */
 const idOf = (name: string): string =>
   createHash('sha256').update(name).digest().subarray(0, 16).toString('base64url');
 
@@ -101,7 +100,8 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
   const controller = (each: number) => `${memberHost(cluster, each)}:${controllerPort}`;
   const founder = (each: number) => `${each}@${controller(each)}:${idOf(`${namespace}/${name}/${each}`)}`;
   const known = new Set(group === groups.broker ? start : [...start, number]);
-  // One without a vote looks for a new leader among these alone, and others may have taken all their places by then.
+  // An observer looks for a new leader only at these addresses. The Service still works after all listed controllers
+  // are replaced.
   const peers = [...[...known].map(controller), `${name}.${namespace}.svc:${controllerPort}`];
   const founders = start.includes(number) ? start.map(founder) : [];
   return {
@@ -120,7 +120,7 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
     learnsZone: true,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     readinessProbe: readinessBy(listensOn(port)),
-    // However long it takes to read its data after a crash.
+    // Effectively no time limit for log recovery after a crash.
     startupProbe: {
       tcpSocket: { port },
       periodSeconds: 1,
@@ -133,7 +133,7 @@ function process({ cluster, number, start, template }: NewMember<KafkaSpec, Star
       timeoutSeconds: 15,
       failureThreshold: 3,
     },
-    // It hands over its partitions, and writes what it has in memory. Without a majority, it waits for one for five minutes.
+    // A controlled shutdown transfers leadership and flushes logs. Without a quorum, it waits for five minutes.
     endsWithinSeconds: 330,
   };
 }

@@ -67,16 +67,17 @@ import { topicCauses } from './topics.ts';
 import { brokersIn, foundersOf, isReadable, overviewOf, type World } from './topology.ts';
 import { withUsers } from './users-migration.ts';
 
-/** How a cluster of Kafka is operated. */
-
-/** As many as vote begin together, and the others join. Brokers that are no controllers begin with them, and so do all that share a backup. */
+/**
+ * Bootstraps the voters, and lets other members join later. Dedicated brokers, and all members of a restore, start with
+ * the voters.
+ */
 const notBegun = notBegunWith<World>(
   ({ template: { members }, spec, resource }) =>
     spec.controllers || resource.origin ? members : votersFor(members),
   ({ template: { tls } }) => (tls?.members ? { tls: tls.members.files } : {}),
 );
 
-/** No drain of nodes takes a member away while a partition needs all that are in sync. */
+/** The PDB allows no broker eviction while a partition needs its whole ISR. */
 function leastReady({ overview, spec: { members, controllers } }: World): Least | undefined {
   if (!overview) return undefined;
   const brokers = members - (Object.keys(overview.partitions.needed).length > 0 ? 0 : 1);
@@ -116,7 +117,7 @@ const runbook: Situation<World>[] = [
     correcting,
     certificateOverdue(rolling),
     waiting,
-    // What takes hours, such as moving copies, keeps no user in or out.
+    // User changes come before work that can take hours, such as reassignment.
     versionProven,
     brokersGone,
     electing,
@@ -155,7 +156,6 @@ const runbook: Situation<World>[] = [
   ]),
 ];
 
-/** Decides what to do for a cluster of Kafka. Pure. */
 export const plan = planBy<KafkaSpec, KafkaSaid, World>({
   rules: kafkaRules,
   survives,
@@ -171,7 +171,7 @@ export const plan = planBy<KafkaSpec, KafkaSaid, World>({
   status: (world, reason, decided) => statusOf(world, reason, decided, healthOf(world)),
 });
 
-/** It serves once a service leads clients there, while most of the controllers and most of the brokers do. */
+/** Available after bootstrap, while a majority of the controllers and of the brokers is available. */
 function healthOf(world: World): Partial<Health> {
   const { overview, notes, pods, spec } = world;
   const hasMost = (wanted: number, group: string | undefined) =>

@@ -19,7 +19,7 @@ async function storyOf(given: object) {
   return { ...story, likeness };
 }
 
-test('members whose authority is lost get another when all have been deleted, though they end one after another', async () => {
+test('a lost CA is replaced once all pods are deleted, even if they terminate one by one', async () => {
   const { node, pods, pass, secret, settle } = await storyOf({ members: 3, tls: {} });
   for (const name of ['example-ca', 'example-tls']) {
     const lost = secret(name);
@@ -28,10 +28,10 @@ test('members whose authority is lost get another when all have been deleted, th
   }
   const { status } = await pass();
   assert.match(JSON.stringify(status), /delete all pods of the cluster/);
-  // As a pod without its certificate, one that has no node does not start.
+  // An unscheduled pod stands in for one that cannot start without its certificate.
   node.weather.unschedulableTicks = 10;
   for (const pod of pods()) {
-    assert.equal(secret('example-tls'), undefined, 'members that run trust the one that is lost');
+    assert.equal(secret('example-tls'), undefined, 'running members trust the lost CA');
     node.kube.remove(resourceTypes.pod, pod);
     await pass();
   }
@@ -44,7 +44,7 @@ const dayMs = 24 * 3_600_000;
 const messageOf = ({ status }: Plan): string | undefined =>
   status?.conditions?.find(({ type }) => type === 'Degraded')?.message;
 
-test('people are told of members that have not restarted for a new certificate, and of one that is not renewed', async () => {
+test('reports members that still use an old certificate, and a certificate that is not renewed', async () => {
   const { pass, edit, skip } = await storyOf({ members: 3, tls: {} });
   skip(65 * dayMs);
   await pass();
@@ -62,19 +62,22 @@ for (const [what, holds] of Object.entries(renewals))
   test(what, async () => holds(await storyOf({ members: 3, tls: {} })));
 
 for (const members of [1, 3])
-  test(`${members} members close no port before applications can know of the other`, async () => {
+  test(`${members} members close a port only after the other is published`, async () => {
     const { likeness, ...story } = await storyOf({ members });
     await assertInTime(story);
     assert.deepEqual(likeness.violations, []);
   });
 
-test('members that were all away return with nothing but TLS', async () => {
+test('members return TLS-only after a full outage', async () => {
   await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
 });
 
-test('they do so as well while applications are led to the port of users', async () => {
+test('members also return TLS-only while applications migrate to the SASL port', async () => {
   const story = await storyOf({ members: 3, tls: {} });
   story.edit({ users: [] });
-  await story.until('applications are told', () => entriesOf(story.secret('example-app'))['port'] === '9096');
+  await story.until(
+    'the connection details are published',
+    () => entriesOf(story.secret('example-app'))['port'] === '9096',
+  );
   await assertReturnsWithTls(story);
 });

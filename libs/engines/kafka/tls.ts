@@ -8,23 +8,22 @@ import { groups, type KafkaSpec } from './resource.ts';
 import { listenerForUsers, noListener, type Taken } from './users-listener.ts';
 
 /**
- * Kafka speaks TLS at ports of its own. Controllers find each other by the ports that the leader knows of those that vote, and one that
- * finds no port for its own way ends. So it is noted when all are known with TLS, before the first member comes to the others that way;
- * and the note is taken back when all are known without, before the first ceases to. Whoever returns alone, or with all others, goes by
- * that.
+ * Kafka uses separate ports for TLS. Controllers connect to the voters' registered endpoints, and exit if their own
+ * listener is missing there. So TLS is stored after all voters have a TLS endpoint and before the first member uses it.
+ * Disabling works the same way with plaintext endpoints. Recreated members follow the stored state.
  */
 export function withTls(world: World<KafkaSpec, KafkaSaid>): World<KafkaSpec, KafkaSaid> {
   const { notes } = world;
   if (!hasBegun(notes)) return withTlsMode(world, []);
   const modes = modesOf(world);
-  // Notes may be lost, or of an earlier time. These members tell what they must have said.
+  // The stored state may be lost or stale. Members in the first or last mode imply its value.
   const isNoted = modes.includes(onlyTls) || (notes?.tls !== undefined && !modes.includes(0));
   return withTlsMode(world, [...modes, isNoted ? onlyTls : 0]);
 }
 
-/** A way to come to a member. */
+/** Plaintext or TLS. */
 interface Way {
-  /** How the names of its listeners end. */
+  /** The suffix of the listener names. */
   ending: string;
   ports: typeof ports;
 }
@@ -32,16 +31,16 @@ interface Way {
 const plain: Way = { ending: '', ports };
 const secure: Way = { ending: '_TLS', ports: tlsPorts };
 
-/** The ways in which others come to this member. It comes to them in the first. */
+/** The transports that a member accepts. It uses the first for outgoing connections. */
 const waysOf = (tls: MemberTls | undefined): [Way, ...Way[]] => {
   const ways: [Way, ...Way[]][] = [[plain], [plain, secure], [secure, plain], [secure]];
   return ways[modeOf(tls)] ?? [plain];
 };
 
-/** Where probes, and members that begin, come to this member. */
+/** The ports for probes and joining members. */
 export const portsOf = (tls: MemberTls | undefined): typeof ports => waysOf(tls)[0].ports;
 
-/** Where others find a controller. */
+/** A controller endpoint. */
 export interface Listener {
   name: string;
   host: string;
@@ -50,14 +49,13 @@ export interface Listener {
 
 const controllerName = ({ ending }: Way): string => `CONTROLLER${ending}`;
 
-/** Those of the controller of a member at this host. */
 export const listenersOf = (tls: MemberTls | undefined, host: string): Listener[] =>
   waysOf(tls).map((way) => ({ name: controllerName(way), host, port: way.ports.controller }));
 
-/** By which of its listeners a controller must be known where members come to each other with TLS, or without. */
+/** The controller listener that must be registered for TLS or plaintext. */
 export const listenerFor = (isTls: boolean): string => controllerName(isTls ? secure : plain);
 
-/** What the configuration of a member says of all this. In the script that writes it, `$host` is where it is. */
+/** The listener and TLS lines of server.properties. The start script expands `$host`. */
 export function listeningWith(
   { tls, external, externalAddress, group }: Template,
   taken: Taken | undefined,
@@ -67,7 +65,7 @@ export function listeningWith(
   const at = (host: string, address = `${host}:${externalPort}`) => {
     const ofBroker = [
       ...ways.map(({ ending, ports: { client } }) => `CLIENT${ending}://${host}:${client}`),
-      // Nobody comes from outside without a password. They can begin at a member that does not know its address there yet.
+      // External clients always need a password. They can bootstrap from a member that has no external address yet.
       ...(external && more !== noListener ? [`EXTERNAL://${address}`] : []),
       ...more.at(host),
     ];

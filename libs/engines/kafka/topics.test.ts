@@ -5,7 +5,7 @@ import { topicCauses, topicsAfter, topicsChange } from './topics.ts';
 
 const topicsOf = (...given: object[]) => kafkaSpec.parse({ topics: given }).topics ?? [];
 
-test('topics are made, get more partitions and other settings, and rest when they are as asked for', () => {
+test('topics are created, expanded and reconfigured until they match the spec', () => {
   const asked = topicsOf(
     { name: 'orders', partitions: 3, config: { 'retention.ms': 1000 } },
     { name: 'mail' },
@@ -22,7 +22,7 @@ test('topics are made, get more partitions and other settings, and rest when the
   assert.equal(topicsChange(asked, after), undefined);
 });
 
-test('what Kafka writes otherwise is the same all the same', () => {
+test('values that Kafka normalizes compare as equal', () => {
   const config = { 'min.cleanable.dirty.ratio': 1, 'cleanup.policy': 'compact, delete', preallocate: true };
   const told = {
     'min.cleanable.dirty.ratio': '1.0',
@@ -35,19 +35,19 @@ test('what Kafka writes otherwise is the same all the same', () => {
   );
 });
 
-test('partitions that are not wanted any more stay, and why is said', () => {
+test('a lower partition count is reported and not applied', () => {
   const asked = topicsOf({ name: 'orders', partitions: 2 });
   const present = { orders: { partitions: 5, config: {} } };
   assert.equal(topicsChange(asked, present), undefined);
   const [cause] = topicCauses(asked, { ok: true, value: present });
-  assert.match(cause?.problem ?? '', /has 5 partitions, and is to have 2/);
+  assert.match(cause?.problem ?? '', /has 5 partitions and the spec has 2/);
 });
 
-test('what can never be is refused', () => {
+test('rejects impossible topics', () => {
   const refusal = (...given: object[]) =>
     kafkaSpec.safeParse({ topics: given }).error?.issues.map(({ message }) => message);
   assert.equal(refusal({ name: 'orders', copies: 3 }), undefined);
-  assert.deepEqual(refusal({ name: 'orders', copies: 4 }), ['there are 3 members for 4 copies']);
-  assert.deepEqual(refusal({ name: 'a' }, { name: 'a' }), ['a is there twice']);
+  assert.deepEqual(refusal({ name: 'orders', copies: 4 }), ['replication factor 4 exceeds the 3 members']);
+  assert.deepEqual(refusal({ name: 'a' }, { name: 'a' }), ['a is listed twice']);
   assert.equal(refusal({ name: '__consumer_offsets' })?.length, 1);
 });

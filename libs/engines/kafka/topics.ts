@@ -3,14 +3,14 @@ import { refuseSettings } from '../../members/spec/fields.ts';
 import type { Cause } from '../../members/status/degraded.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 
-/** `spec.topics`: those that Quorate makes, and keeps as they are asked for. Pure. */
+/** Validates and reconciles `spec.topics`. */
 
 const topic = z.object({
   name: z
     .string()
     .regex(
       /^(?!\.{1,2}$|__)[A-Za-z0-9._-]{1,249}$/,
-      'letters, digits, ".", "_" and "-", and not "__" at its start',
+      'may contain only letters, digits, ".", "_" and "-", and must not start with "__"',
     )
     .describe('Topic name.'),
   partitions: z
@@ -34,7 +34,7 @@ const topic = z.object({
       refuseSettings((_, value) =>
         ['string', 'number', 'boolean'].includes(typeof value)
           ? undefined
-          : 'must be a text, a number, true or false',
+          : 'must be a string, a number or a boolean',
       ),
     )
     .optional()
@@ -49,7 +49,6 @@ export const topics = z
     'Topics to create and reconcile. Removing a topic from the list deletes neither the topic nor its messages.',
   );
 
-/** Refuses what can never be. */
 export function checkTopics(
   { topics: asked = [], members }: { topics?: Topic[] | undefined; members: number },
   context: z.RefinementCtx,
@@ -58,25 +57,24 @@ export function checkTopics(
   for (const [index, { name, copies = 1 }] of asked.entries()) {
     const refuse = (field: string, message: string) =>
       context.addIssue({ code: 'custom', path: ['topics', index, field], message });
-    if (names.has(name)) refuse('name', `${name} is there twice`);
+    if (names.has(name)) refuse('name', `${name} is listed twice`);
     names.add(name);
-    if (copies > members) refuse('copies', `there are ${members} members for ${copies} copies`);
+    if (copies > members) refuse('copies', `replication factor ${copies} exceeds the ${members} members`);
   }
 }
 
-/** What Kafka says of topics that are asked for; those that are missing are not among them. */
+/** The actual state of the spec's topics. Missing topics are omitted. */
 export type TopicsFact = Record<string, { partitions: number; config: Record<string, string> }>;
 
-/** What is to be told to Kafka. */
 export interface TopicsChange {
   created: Topic[];
-  /** With how many partitions they are to be. */
+  /** The new partition counts. */
   grown: Record<string, number>;
-  /** Only what differs. `null` is the default again. */
+  /** Changed keys only. `null` resets a key to its default. */
   configs: Record<string, Record<string, string | null>>;
 }
 
-/** As Kafka tells it: `1` may be `1.0` there, and lists have no spaces. */
+/** Kafka normalizes values: `1` may become `1.0`, and lists lose their spaces. */
 function isSame(one = '', other = ''): boolean {
   const [a, b] = [one, other].map((text) => text.replaceAll(/\s/g, '').toLowerCase());
   return a === b || (a !== '' && b !== '' && Number(a) === Number(b));
@@ -85,7 +83,7 @@ function isSame(one = '', other = ''): boolean {
 const textsOf = ({ config = {} }: Topic): [string, string][] =>
   Object.entries(config).map(([name, value]) => [name, String(value)]);
 
-/** `undefined`: all are as they are asked for, or cannot become so. */
+/** Returns `undefined` if no change is needed or possible. */
 export function topicsChange(
   asked: Topic[],
   present: TopicsFact,
@@ -101,9 +99,9 @@ export function topicsChange(
     return other.length === 0 ? [] : [[wanted.name, Object.fromEntries(other)]];
   });
   const why = [
-    ...created.map(({ name }) => `topic ${name} is made`),
-    ...grown.map(({ wanted: { name, partitions } }) => `topic ${name} gets ${partitions} partitions`),
-    ...configs.map(([name]) => `topic ${name} gets other settings`),
+    ...created.map(({ name }) => `creating topic ${name}`),
+    ...grown.map(({ wanted: { name, partitions } }) => `expanding topic ${name} to ${partitions} partitions`),
+    ...configs.map(([name]) => `updating the config of topic ${name}`),
   ].join('; ');
   if (why === '') return undefined;
   return {
@@ -114,11 +112,9 @@ export function topicsChange(
   };
 }
 
-/** Of those that there are, what is told to who asks for these. */
 export const topicsAmong = (present: TopicsFact, asked: Topic[]): TopicsFact =>
   Object.fromEntries(Object.entries(present).filter(([name]) => asked.some((topic) => topic.name === name)));
 
-/** What there is once this was told. */
 export function topicsAfter(present: TopicsFact, { created, grown, configs }: TopicsChange): TopicsFact {
   const before = Object.entries(present).map(([name, { partitions, config }]) => {
     const texts = Object.entries({ ...config, ...configs[name] }).flatMap(([each, value]) =>
@@ -134,13 +130,13 @@ export function topicsAfter(present: TopicsFact, { created, grown, configs }: To
   return Object.fromEntries([...before, ...made]);
 }
 
-/** Kafka takes no partition away, since its messages would go with it. */
+/** Kafka never removes partitions, because their messages would be lost. */
 export function topicCauses(asked: Topic[], present: Answer<TopicsFact> | undefined): Cause[] {
   return asked.flatMap(({ name, partitions }): Cause[] => {
     const has = present?.ok ? (present.value[name]?.partitions ?? 0) : 0;
     if (has <= partitions) return [];
-    const problem = `it has ${has} partitions, and is to have ${partitions}, but Kafka takes none away`;
-    const action = `set its partitions to ${has}; or delete the topic with its messages, and it is made again`;
+    const problem = `it has ${has} partitions and the spec has ${partitions}, but Kafka cannot remove partitions`;
+    const action = `set its partitions to ${has}; or delete the topic with its messages, and Quorate recreates it`;
     return [{ reason: 'TopicTooLarge', object: `topic ${name}`, problem, action, sinceMs: 0 }];
   });
 }

@@ -13,13 +13,13 @@ import { isCurrent, type KafkaFacts, type KafkaSaid, type OverviewFact } from '.
 import { groups, type KafkaSpec } from './resource.ts';
 import type { Notes } from './state.ts';
 
-/** What all members are together, by the word of their leader. Pure. */
+/** The cluster topology, as the active controller reports it. */
 
 export interface World extends AnyWorld<KafkaSpec, KafkaSaid, Notes> {
   facts: KafkaFacts;
-  /** `undefined` where nobody leads the controllers, or nobody who answers; or where no broker does. */
+  /** `undefined` if no active controller or no broker is reachable. */
   overview: Overview | undefined;
-  /** By the spec, also where the data cannot be brought to it: `wantedVersion` is one that it can be brought to. */
+  /** The version in the spec, even if it cannot read the data. `wantedVersion` always can. */
   askedVersion: string;
 }
 
@@ -27,11 +27,11 @@ export interface Overview extends OverviewFact {
   place: Place;
 }
 
-/** Who is spoken to. */
+/** Where admin requests are sent. */
 export interface Place {
-  /** Where the leader is. */
+  /** The active controller. */
   ip: string;
-  /** The broker that tells of partitions, if the leader is none. */
+  /** The broker to query for partitions, if the active controller is not a broker. */
   broker?: { ip: string; number: number };
 }
 
@@ -48,13 +48,13 @@ export function overviewOf(facts: KafkaFacts, pods: PodFact[]): Overview | undef
   if (!leader?.quorum) return undefined;
   const { quorum, ip } = leader;
   if (leader.ofBrokers) return { ...quorum, ...leader.ofBrokers, place: { ip } };
-  // The first, since the last is who leaves.
+  // Use the first, because scale-in removes the last.
   const broker = members.find(({ role, number }) => role === 'broker' && isCurrent(quorum, number));
   if (!broker?.ofBrokers) return undefined;
   return { ...quorum, ...broker.ofBrokers, place: { ip, broker: { ip: broker.ip, number: broker.number } } };
 }
 
-/** Whether members can go on with their data in the wanted version. */
+/** Whether the desired version can read the existing data. */
 export const isReadable = ({ notes, wantedVersion }: Pick<World, 'notes' | 'wantedVersion'>): boolean =>
   notes?.features === undefined || compareVersions(minorOf(wantedVersion), notes.features) >= 0;
 
@@ -64,11 +64,11 @@ export const numberIn = ({ cluster }: Pick<AnyWorld, 'cluster'>, { name }: { nam
 export const nameIn = ({ cluster }: Pick<AnyWorld, 'cluster'>, number: number): string =>
   memberName(cluster.name, number);
 
-/** The numbers of the members that are here, in order. */
+/** The sorted IDs of the members that have a pod. */
 export const numbersIn = (world: AnyWorld): number[] =>
   world.pods.map((pod) => numberIn(world, pod)).sort((a, b) => a - b);
 
-/** Those of them that are brokers. A member without a group is a broker and a controller. */
+/** A member without a group is both broker and controller. */
 export const brokersIn = (world: AnyWorld): number[] =>
   numbersIn(world).filter((number) => groupOf(world, number) !== groups.controller);
 
@@ -78,10 +78,9 @@ export const isController = (world: AnyWorld, number: number): boolean =>
 export const controllersIn = (world: AnyWorld): number[] =>
   numbersIn(world).filter((number) => isController(world, number));
 
-/** The controllers that a cluster begins with. All of them vote. */
+/** The initial voters. */
 export const foundersOf = (notes: Notes): number[] =>
   seedNumbers(notes).filter((_, index) => notes.seedGroups?.[index] !== groups.broker);
 
-/** It runs, or its data is there and it will. */
 export const hasData = (world: AnyWorld, number: number): boolean =>
   world.pods.some(({ name }) => name === nameIn(world, number)) || isKept(claimOf(world, number));

@@ -29,8 +29,7 @@ async function upgrade(loseAt: 'before' | 'meanwhile') {
   );
 }
 
-test('a log without its metadata.version gets one before a newer version is to read it', () =>
-  upgrade('before'));
+test('a missing metadata.version is set before an upgrade', () => upgrade('before'));
 
-test('a newer member that could not read the log begins when that has its metadata.version', () =>
+test('an upgraded member that failed to start recovers once metadata.version is set', () =>
   upgrade('meanwhile'));

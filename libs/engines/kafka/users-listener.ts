@@ -1,13 +1,13 @@
 import type { MemberTls } from '../../members/tls/certificates.ts';
 import { app, certificateUser } from './users.ts';
 
-/** Where clients come with a password: a listener beside those by which members come to each other with their certificate. */
+/** The SASL listener for clients. Members use separate listeners, with certificates. */
 
 export const usersPort = 9096;
 
 const mechanism = 'SCRAM-SHA-512';
 
-/** How the URI of applications ends. */
+/** The options in the published connection URI. */
 export const usersOption = `security.protocol=SASL_SSL&sasl.mechanism=${mechanism}`;
 
 interface MoreListeners {
@@ -18,7 +18,7 @@ interface MoreListeners {
 
 export const noListener: MoreListeners = { at: () => [], protocols: [], settings: [] };
 
-/** Whom a member takes that has this listener: users alone, or everybody else as well, who may do everything as before. */
+/** Which clients a member accepts: only authenticated users, or also anonymous clients with full access. */
 export type Taken = 'users' | 'everybody';
 
 export function listenerForUsers({ files }: NonNullable<MemberTls['members']>, taken: Taken): MoreListeners {
@@ -27,7 +27,7 @@ export function listenerForUsers({ files }: NonNullable<MemberTls['members']>, t
     at: (host) => [`USERS://${host}:${usersPort}`],
     protocols: ['USERS:SASL_SSL'],
     settings: [
-      // Those outside come with a password, too.
+      // External clients use SCRAM too.
       ...['users', 'external'].flatMap((name) => [
         `listener.name.${name}.sasl.enabled.mechanisms=${mechanism}`,
         `listener.name.${name}.${mechanism.toLowerCase()}.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;`,

@@ -8,19 +8,19 @@ import type { KafkaSpec } from './resource.ts';
 import { type Taken, usersPort } from './users-listener.ts';
 
 /**
- * How a cluster that runs gets users, and loses them again, while it serves. Members get the listener for users first, and take everybody.
- * Then applications are told to come the other way. When they know, members restart again, and take no others.
+ * Enables and disables authentication online. Members first get the SASL listener and accept all clients. Then the new
+ * connection details are published. After a grace period, a second restart rejects the old way of connecting.
  */
 
 type World = AnyWorld<KafkaSpec, KafkaSaid> & { facts: KafkaFacts };
 
 const setting = 'spec.users';
 
-/** `undefined`: it knows of no users. */
+/** `undefined` if authentication is off. */
 export const takenBy = ({ settings }: Pick<Template, 'settings'>): Taken | undefined =>
   settings?.[setting] as Taken | undefined;
 
-/** Whom each member takes, as far as its pod says it. */
+/** Each member's current mode, if its pod records it. */
 const takenNow = ({ pods }: World): (Taken | undefined)[] =>
   pods.flatMap(({ madeWith }) =>
     madeWith
@@ -32,20 +32,20 @@ function nextTaken(world: World, present: (Taken | undefined)[]): Taken | undefi
   const { template, spec, notes, services } = world;
   if (!template.tls?.members) return undefined;
   const [wanted, opposite] = spec.users ? (['users', undefined] as const) : ([undefined, 'users'] as const);
-  // Those who come without TLS have no password.
+  // Plaintext clients have no password.
   if (wanted && !template.tls.members.isOnly) return 'everybody';
   if (!notes?.formed || present.includes(wanted)) return present.includes(opposite) ? 'everybody' : wanted;
-  // While no member is there, the service tells whether clients could still come as before.
+  // With no pods, the Service shows whether clients could still use the old port.
   const isLeading = services.some(({ shape }) => shape.includes(`:${portBefore(spec)}>`));
   if (present.length === 0) return isLeading ? 'everybody' : wanted;
-  // Whoever leaves TLS as well restarts for that anyway.
+  // If TLS is being disabled too, that restart covers this change.
   const isTime = !present.includes(opposite) && isKnown(world) && (wanted || spec.tls);
   return isTime ? wanted : 'everybody';
 }
 
 const portBefore = ({ users }: KafkaSpec): number => (users ? tlsPorts.client : usersPort);
 
-/** Members need no password themselves: they come with their certificate. */
+/** Members need no password, because they authenticate with their certificate. */
 export function withUsers<Where extends World>(world: Where): Where {
   const { template, spec, facts } = world;
   const { config, settings } = template;

@@ -34,7 +34,7 @@ function storyOf(given: object) {
 
 const shop = { name: 'shop', secret: 'of-shop', writes: ['orders'], reads: ['mail-*'] };
 
-test('users come, may do what the spec says, get another password, and go', async () => {
+test('creates users, applies their ACLs, rotates their passwords and removes them', async () => {
   const { likeness, put, edit, settle, secret } = storyOf({ tls: {}, users: [shop] });
   await settle();
   const { uri = '', username } = entriesOf(secret('example-app'));
@@ -67,11 +67,11 @@ test('users come, may do what the spec says, get another password, and go', asyn
   assert.deepEqual(likeness.users().rights, []);
 });
 
-test('a cluster turns to TLS and gets users at once, and members take everybody until applications know', async () => {
+test('enabling TLS and users together accepts all clients until the grace period ends', async () => {
   const { likeness, edit, until, tls } = storyOf({ members: 3 });
   await until('it runs', ({ reason }) => reason === 'Healthy');
   edit({ tls: {}, users: [shop] });
-  await until('only TLS is spoken', () => {
+  await until('only TLS is accepted', () => {
     const isOnly = tls().some((each) => each?.members?.isOnly);
     if (isOnly) assert.notEqual(likeness.users().app, null);
     return tls().every((each) => each?.members?.isOnly);
@@ -79,11 +79,11 @@ test('a cluster turns to TLS and gets users at once, and members take everybody 
   assert.deepEqual(likeness.violations, []);
 });
 
-test('a deleted cluster with users returns, and no member ever takes everybody', async () => {
+test('a deleted cluster with users is recreated without ever accepting anonymous clients', async () => {
   const { node, settle, undo, until } = storyOf({ tls: {}, users: [shop] });
   await settle();
   await undo();
-  await until('all is well again', ({ reason }) => {
+  await until('the cluster is healthy again', ({ reason }) => {
     for (const { command } of node.running()) {
       assert.match(command[2] ?? '', /authorizer/);
       assert.doesNotMatch(command[2] ?? '', /^super.users=.*ANONYMOUS/m);
@@ -93,7 +93,7 @@ test('a deleted cluster with users returns, and no member ever takes everybody',
 });
 
 for (const members of [1, 3])
-  test(`${members} members that speak TLS get users and lose them, and take each client as it was last told to come`, async () => {
+  test(`${members} TLS members enable and disable users, and always accept the published connection details`, async () => {
     const { node, likeness, edit, pass, settle, secret, nowMs } = storyOf({ members, tls: {} });
     await settle();
     const told = () => entriesOf(secret('example-app')).port ?? '';
@@ -119,7 +119,7 @@ for (const members of [1, 3])
       for (let isDone = false; !isDone; ) {
         const { reason, steps } = await pass();
         if (told() === port) toldAtMs = Math.min(toldAtMs, nowMs());
-        assert.ok(takes(told()), `${reason}: nobody takes who comes to ${told()}`);
+        assert.ok(takes(told()), `${reason}: clients of ${told()} are rejected`);
         if (!(nowMs() - toldAtMs >= 100_000)) assert.ok(takes(before), `${reason}: too soon for ${before}`);
         isDone = reason === 'Healthy' && steps.length === 0;
       }
@@ -128,7 +128,7 @@ for (const members of [1, 3])
     assert.deepEqual(likeness.violations, []);
   });
 
-test('no member restarts to know users whose certificate has a subject that the others would refuse', async () => {
+test('no member restarts to enable users if its peers would reject the certificate subject', async () => {
   const { node, edit, pass, pods, settle, secret } = storyOf({ members: 3, tls: {} });
   await settle();
   const found = secret('example-tls');
@@ -156,7 +156,7 @@ test('no member restarts to know users whose certificate has a subject that the 
   await settle();
 });
 
-test('where Kafka does not tell of its users, that is said, and asked again', () => {
+test('a failure to read users is reported and retried', () => {
   const access = { ok: false, code: 'KAFKA_UNREACHABLE', error: 'no answer' };
   const decide = (spec: object) => usersUnread.decide({ spec, facts: { access } } as unknown as World);
   assert.match(`${decide({ users: [] })?.message}`, /no answer/);
@@ -164,7 +164,7 @@ test('where Kafka does not tell of its users, that is said, and asked again', ()
   assert.equal(decide({}), undefined);
 });
 
-test('users without TLS, and settings that are made for them, are refused', () => {
+test('rejects users without TLS, and the authentication settings that Quorate manages', () => {
   const refusals = (spec: object) =>
     kafkaSpec.safeParse(spec).error?.issues.map(({ path }) => path.join('.'));
   assert.equal(refusals({ tls: {}, users: [shop] }), undefined);
@@ -178,7 +178,7 @@ test('users without TLS, and settings that are made for them, are refused', () =
     assert.deepEqual(refusals({ tls: {}, users: [], config: { [name]: 'User:me' } }), [`config.${name}`]);
 });
 
-test('what somebody has forbidden a user by hand is told apart from what it may do, and taken away', () => {
+test('a manual DENY ACL is distinguished from ALLOW, and removed', () => {
   const rights = ['shop DENY READ TOPIC LITERAL mail', 'shop ALLOW READ GROUP LITERAL my own group'];
   for (const right of rights) assert.equal(rightOf(kafka, aclOf(kafka, right)), right);
   const asked = [{ name: 'shop', secret: 'of-shop', reads: ['mail'], groups: [] }];

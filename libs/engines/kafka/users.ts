@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { type AccessFact, checkAccess, usersNamed } from '../../members/auth/users.ts';
 
-/** `spec.users`: who may come to Kafka, and what each may do there. Pure. */
+/** `spec.users`: Kafka users and their ACLs. */
 
-/** Who may do everything. Applications find the password in their Secret. */
+/** The superuser whose password is in the application Secret. */
 export const app = 'app';
 
-/** The certificate of members, and of Quorate, is good for this name. */
+/** The principal of the certificate that members and Quorate use. */
 export const certificateUser = ({ secret }: { secret: string }): string => `CN=${secret}`;
 
 const names = (what: string) =>
@@ -16,7 +16,7 @@ const names = (what: string) =>
         .string()
         .regex(
           /^(\*|[A-Za-z0-9._-]{1,249}\*?)$/,
-          'letters, digits, ".", "_" and "-"; with "*" at its end, all names that begin so',
+          'may contain only letters, digits, ".", "_" and "-"; a trailing "*" matches a prefix',
         ),
     )
     .optional()
@@ -39,7 +39,7 @@ export const users = z
       'makes all clients authenticate with a password. Requires spec.tls.',
   );
 
-/** Settings that Quorate makes itself where there are users. */
+/** Managed by Quorate when users are enabled. */
 const own =
   /^(authorizer\..*|super\.users|allow\.everyone\..*|(listener\.name\.[^.]+\.)?(ssl\.)?principal\..*|(listener\.name\.users\.)?sasl\..*)$/;
 
@@ -54,19 +54,18 @@ const checkNames = checkAccess(app, /^$/);
 export function checkUsers(spec: Asked, context: z.RefinementCtx): void {
   if (!spec.users) return;
   const refuse = (path: string[], message: string) => context.addIssue({ code: 'custom', path, message });
-  if (!spec.tls) refuse(['users'], 'passwords are for TLS alone: add "tls: {}"');
+  if (!spec.tls) refuse(['users'], 'password authentication requires TLS: add "tls: {}"');
   for (const name of Object.keys(spec.config ?? {}).filter((each) => own.test(each)))
     refuse(['config', name], 'with spec.users, Quorate sets this itself: remove it');
   checkNames({ users: spec.users }, context);
 }
 
-/** What the cluster says of its users. */
 export interface UsersSaid {
-  /** Which password `app` has; `null` where there is no such user. */
+  /** The password version of `app`, or `null` if the user does not exist. */
   app: string | null;
-  /** The others that Quorate has made. */
+  /** The other users that Quorate created. */
   access: AccessFact;
-  /** What these may do, each as its name, and then `ALLOW` or `DENY`, the operation, the kind of thing, and its name or how that begins, by Kafka's words. */
+  /** Their ACLs, each as `<user> <ALLOW|DENY> <operation> <resource type> <pattern type> <name>`. */
   rights: string[];
 }
 
@@ -75,7 +74,7 @@ const isPrefix = (name: string): boolean => name.length > 1 && name.endsWith('*'
 const patternOf = (name: string): string =>
   isPrefix(name) ? `PREFIXED ${name.slice(0, -1)}` : `LITERAL ${name}`;
 
-/** Whoever reads or writes may also see that it is there. */
+/** READ and WRITE imply DESCRIBE. */
 function rightsOf({ name, reads = [], writes = [], groups = [`${name}*`] }: KafkaUser): string[] {
   const may = (what: string, some: string[]) =>
     some.map((each) => `${name} ALLOW ${what} ${patternOf(each)}`);
@@ -93,7 +92,7 @@ export interface RightsChange {
   taken: string[];
 }
 
-/** `undefined`: all who are there may do what they are to. */
+/** Returns `undefined` if the ACLs of all existing users match the spec. */
 export function rightsChange(asked: KafkaUser[], { access, rights }: UsersSaid): RightsChange | undefined {
   const there = asked.filter(({ name }) => name in access.users);
   const wanted = new Set(there.flatMap(rightsOf));

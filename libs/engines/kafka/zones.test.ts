@@ -14,11 +14,11 @@ for (const [labels, zone] of [
   [{ 'topology.kubernetes.io/zone': 'south' }, 'south'],
   [{}, 'none'],
 ] as const)
-  test(`members on a node with ${JSON.stringify(labels)} are told: ${zone}`, async () => {
+  test(`members on a node with ${JSON.stringify(labels)} get the zone: ${zone}`, async () => {
     const likeness = kafkaLikeness(() => node.disks());
     const zones = () =>
       story.pods().map(({ metadata }) => [metadata.name, metadata.annotations?.[zoneAnnotation]]);
-    // As its script does, a member waits until it is told.
+    // Like the start script, a member waits for its zone.
     const isTold = ({ name }: Process) => zones().some(([pod, told]) => pod === name && told !== '');
     const node = simulatedNode('kafka', {
       ...likeness,
@@ -33,7 +33,7 @@ for (const [labels, zone] of [
     );
   });
 
-/** Twelve partitions, each with copies at these members. */
+/** Twelve partitions, each with replicas on these members. */
 const spreadOver = (...copies: number[]): Partition[] =>
   Array.from({ length: 12 }, (_, index) => ({
     topic: 'orders',
@@ -44,7 +44,7 @@ const spreadOver = (...copies: number[]): Partition[] =>
     inSync: copies,
   }));
 
-/** All moves that there are to do, one round after another. */
+/** Applies batches of moves until none remain. */
 function settled(partitions: Partition[], members: number[], zones: Record<string, string>): Partition[] {
   for (let round = 0; round < 10; round++) {
     const moves = nextMoves(partitions, members, zones);
@@ -54,26 +54,27 @@ function settled(partitions: Partition[], members: number[], zones: Record<strin
       return { ...partition, leader: copies[0], copies, wanted: copies, inSync: copies };
     });
   }
-  throw new Error('they move for ever');
+  throw new Error('the reassignment does not converge');
 }
 
 const zonesOf = ({ copies }: Partition, zones: Record<string, string>): number =>
   new Set(copies.map((number) => zones[number])).size;
 
 for (const [what, before, members, zones] of [
-  ['a member joins in a zone that has one', [1, 2, 3], [1, 2, 3, 4], { 1: 'a', 2: 'b', 3: 'c', 4: 'a' }],
-  ['another takes the place of a lost one', [1, 2, 3], [1, 2, 4, 5], { 1: 'a', 2: 'b', 4: 'a', 5: 'c' }],
-  ['two zones have to do', [1, 2, 3], [1, 2, 3, 4], { 1: 'a', 2: 'b', 3: 'b', 4: 'b' }],
+  ['a member joins an occupied zone', [1, 2, 3], [1, 2, 3, 4], { 1: 'a', 2: 'b', 3: 'c', 4: 'a' }],
+  ['a lost member is replaced', [1, 2, 3], [1, 2, 4, 5], { 1: 'a', 2: 'b', 4: 'a', 5: 'c' }],
+  ['there are only two zones', [1, 2, 3], [1, 2, 3, 4], { 1: 'a', 2: 'b', 3: 'b', 4: 'b' }],
 ] as const)
-  test(`copies stay in different zones: ${what}`, () => {
+  test(`replicas stay in different zones: ${what}`, () => {
     const after = settled(spreadOver(...before), [...members], zones);
     const most = Math.min(3, new Set(members.map((number) => zones[number as keyof typeof zones])).size);
     for (const partition of after) assert.equal(zonesOf(partition, zones), most, partition.copies.join());
     const fact = partitionsFact(after, [...members], () => 2);
-    for (const number of members) assert.ok((fact.copies[number] ?? 0) > 0, `member ${number} has nothing`);
+    for (const number of members)
+      assert.ok((fact.copies[number] ?? 0) > 0, `member ${number} has no replicas`);
   });
 
-test('no partition has all copies in one zone so that members have equally much', () => {
+test('balancing never puts all replicas of a partition in one zone', () => {
   const zones = { 1: 'a', 2: 'a', 3: 'b', 4: 'b', 5: 'b' };
   const partitions = Array.from({ length: 105 }, (_, index): Partition => {
     const copies = index < 100 ? [1 + (index % 2), 3 + (index % 3)] : [1, 3, 4];
@@ -83,7 +84,7 @@ test('no partition has all copies in one zone so that members have equally much'
     assert.equal(zonesOf(partition, zones), 2, partition.copies.join());
 });
 
-test('the only member that knows its zone does not get every copy', () => {
+test('the only member with a zone does not get every replica', () => {
   const moves = nextMoves(spreadOver(6, 2), [2, 3, 4, 5], { 5: 'a' });
   assert.ok(moves.filter(({ after }) => after.includes(5)).length <= 6);
 });

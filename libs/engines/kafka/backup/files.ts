@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 /**
- * The files of a backup of Kafka: the messages of each topic, which topics there are, and how far each consumer group was.
- * Messages have no offsets there.
+ * The Kafka backup format: the messages of each topic, the topic list, and consumer group positions. Message offsets
+ * are not stored.
  */
 
 export const topicsFile = 'topics.json';
@@ -13,9 +13,9 @@ export const keptTopics = z.array(
     name: z.string(),
     partitions: z.number().int(),
     copies: z.number().int(),
-    /** Has its messages. The name of a topic may be too long for that of a file. */
+    /** The file with its messages. A topic name can be too long for a file name. */
     file: z.string(),
-    /** What was set for this topic alone. */
+    /** Topic-level overrides only. */
     config: z.record(z.string(), z.string()),
   }),
 );
@@ -27,7 +27,7 @@ export const keptPositions = z.array(
     group: z.string(),
     topic: z.string(),
     partition: z.number().int(),
-    /** So many of the kept messages it has read. */
+    /** How many of the backed-up messages the group has consumed. */
     read: z.number().int(),
     metadata: z.string().nullable(),
   }),
@@ -35,7 +35,7 @@ export const keptPositions = z.array(
 
 export type KeptPosition = z.infer<typeof keptPositions>[number];
 
-/** Some messages of one partition, as a producer sends them: a record batch of Kafka's protocol. */
+/** One record batch of a partition, in the format that a producer sends. */
 export interface Frame {
   partition: number;
   count: number;
@@ -65,5 +65,5 @@ export async function* framesIn(content: AsyncIterable<Buffer>): AsyncGenerator<
       rest = rest.subarray(end);
     }
   }
-  if (rest.length > 0) throw new Error('a file of messages ends in the middle of one');
+  if (rest.length > 0) throw new Error('a message file is truncated');
 }

@@ -21,21 +21,22 @@ import {
 import { batchOf, inBatches, type Message, messagesIn } from './messages.ts';
 import { fill } from './restore.ts';
 
-/** So much is asked for at once, in bytes. */
 const fetchBytes = 1 << 20;
 
-/** So long a transaction may hold up a partition, in milliseconds. Kafka ends one after 15 minutes by default. */
+/** How long an open transaction may block a partition. By default, Kafka aborts one after 15 minutes. */
 const longestHoldMs = 20 * 60_000;
 
-/** Numbers of Kafka's protocol. */
+/** Kafka protocol constants. */
 const [readCommitted, setForTopic] = [1, 1];
 
 type Topic = KeptTopic & { isCompacted: boolean; isDeleted?: true };
 
-/** How far a consumer group is in a partition. `read` counts up while that is copied. */
+/** A group's committed offset. `read` is counted while the partition is backed up. */
 type Position = KeptPosition & { offset: bigint };
 
-/** All topics as a consumer reads them, and how far each group is. Internal topics are made anew from that. */
+/**
+ * Backs up topics through the consumer API, with group positions. A restore rebuilds the internal topics from these.
+ */
 export const copying: Copying = {
   smallest: {
     members: 1,
@@ -49,7 +50,7 @@ export const copying: Copying = {
     const kafka = await loadKafka();
     const brokers = openBrokers(kafka, hosts, access);
     try {
-      // Before the ends of partitions: so a restored group may read a message twice, and misses none.
+      // Read before the end offsets, so that a restored group may see a message twice but never skips one.
       const positions = await positionsOf(brokers);
       const topics = await topicsOf(brokers);
       const { known } = await brokers.atAny(featuresOf);
@@ -63,7 +64,7 @@ export const copying: Copying = {
         const content = () => framesOf(openBrokers(kafka, hosts, access), topic, lasts, readers);
         files.push({ ...part(topic.file, content), mayBeEmpty: true });
       }
-      // These two are written last: they tell what was copied.
+      // The two JSON files describe what was backed up, so they are written last.
       const whole = () => topics.filter(({ isDeleted }) => !isDeleted);
       const isCopied = ({ topic, partition }: Position) =>
         whole().some(({ name, partitions }) => name === topic && partition < partitions);
@@ -71,13 +72,13 @@ export const copying: Copying = {
         part(name, () => [Buffer.from(JSON.stringify(value()))]);
       return {
         version: `${metadataVersion} ${level}`,
-        from: 'the leaders of its partitions',
+        from: 'the partition leaders',
         parts: [
           ...files,
           asJson(topicsFile, () => keptTopics.parse(whole())),
           asJson(groupsFile, () => keptPositions.parse(positions.filter(isCopied))),
         ],
-        // Not the messages: those that are old by then end in a restored cluster, too.
+        // Messages are not counted, because retention also deletes them in a restored cluster.
         counts: async () => ({
           topics: whole().length,
           partitions: whole().reduce((sum, { partitions }) => sum + partitions, 0),
@@ -96,7 +97,7 @@ const part = (name: string, content: () => Iterable<Buffer> | AsyncIterable<Buff
   open: () => Readable.from(content(), { objectMode: false }),
 });
 
-/** It is refused while any partition has no leader. */
+/** Fails while any partition has no leader. */
 const readTopics: Use<Kafka.metadataV12.MetadataResponseTopic[]> = async (connection, kafka) =>
   (await kafka.metadataV12.api.async(connection, null, false, false)).topics;
 
@@ -111,7 +112,7 @@ const topicsOf = (brokers: Brokers): Promise<Topic[]> =>
     const { results } = await kafka.describeConfigsV4.api.async(connection, asked, false, false);
     return ofUsers.map(({ name, partitions }, place): Topic => {
       const { configs = [] } = results.find(({ resourceName }) => resourceName === name) ?? {};
-      // Limits for moves name members of this cluster.
+      // Reassignment throttles refer to broker IDs of this cluster.
       const own = configs.filter(
         (each) => each.configSource === setForTopic && !each.name.endsWith('.throttled.replicas'),
       );
@@ -119,7 +120,7 @@ const topicsOf = (brokers: Brokers): Promise<Topic[]> =>
         name: name ?? '',
         partitions: partitions.length,
         file: `topic-${place}.batches`,
-        // One that moves has more for a while.
+        // A partition has extra replicas during reassignment.
         copies: Math.min(...partitions.map(({ replicaNodes }) => replicaNodes.length)),
         config: Object.fromEntries(own.map((each) => [each.name, each.value ?? ''])),
         isCompacted: configs.some(
@@ -146,7 +147,7 @@ const readPositions: Use<Position[]> = async (connection, kafka) => {
   );
 };
 
-/** Each broker tells of the groups whose partitions it leads. One that changes hands meanwhile would be told by nobody. */
+/** Each broker lists the groups that it coordinates. Retries after a coordinator change, which could hide a group. */
 async function positionsOf(brokers: Brokers): Promise<Position[]> {
   const epochs = async () => {
     const ofGroups = (await brokers.atAny(readTopics)).find(({ name }) => name === '__consumer_offsets');
@@ -157,10 +158,10 @@ async function positionsOf(brokers: Brokers): Promise<Position[]> {
     const positions = await brokers.atEach(readPositions);
     if (before === (await epochs())) return positions.flat();
   }
-  throw kafkaError('KAFKA_REFUSED', 'consumer groups keep changing their brokers');
+  throw kafkaError('KAFKA_REFUSED', 'the group coordinators keep changing');
 }
 
-/** `undefined` where the topic has been deleted. It is left out of the backup then. */
+/** Returns `undefined` and excludes the topic from the backup if it has been deleted. */
 async function askAbout<Value>(
   brokers: Brokers,
   topic: Topic,
@@ -172,7 +173,7 @@ async function askAbout<Value>(
   return answer;
 }
 
-/** The file of a topic. `lasts`: where each of its partitions ended when the backup began. */
+/** Streams a topic's file. `lasts` are the end offsets at the start of the backup. */
 async function* framesOf(
   brokers: Brokers,
   topic: Topic,
@@ -193,8 +194,8 @@ async function* framesOf(
 }
 
 /**
- * All that a partition has before the offset `last`. What a transaction has written there is waited for until that has ended. A compacted
- * one is read until it has no more: a later value may have taken the place of one before `last`, and its key would be missing.
+ * Reads a partition up to offset `last`, waiting for open transactions. A compacted partition is read to its current
+ * end: compaction may have replaced an earlier value with a later one, and its key would be missing.
  */
 async function* messagesOf(
   brokers: Brokers,
@@ -207,7 +208,7 @@ async function* messagesOf(
   let [from, end] = [(await askAbout(brokers, topic, index, first)) ?? last, last];
   const fetch: Use<ReturnType<typeof messagesIn>> = async (connection, kafka) => {
     const partition = { partition: index, currentLeaderEpoch: -1, lastFetchedEpoch: -1 };
-    // In this version of the protocol, the name counts as the id.
+    // This protocol version uses the topic name as the ID.
     const asked = [
       { topicId: name, partitions: [{ ...partition, fetchOffset: from, partitionMaxBytes: fetchBytes }] },
     ];
@@ -219,7 +220,7 @@ async function* messagesOf(
       if (isCompacted && found.lastStableOffset > end) end = found.lastStableOffset;
       return messagesIn(found, from, end);
     } catch (error) {
-      // They have become too old meanwhile.
+      // Retention has deleted these messages meanwhile.
       const next = isRefusal(error, 'OFFSET_OUT_OF_RANGE') ? await first(connection, kafka) : from;
       if (next <= from) throw error;
       return { messages: [], next };
@@ -233,7 +234,7 @@ async function* messagesOf(
     if (performance.now() > untilMs)
       throw kafkaError(
         'KAFKA_REFUSED',
-        `${name}-${index}: a transaction hangs at offset ${from}: see kafka-transactions.sh`,
+        `${name}-${index}: hanging transaction at offset ${from}: see kafka-transactions.sh`,
       );
     from = found.next;
   }

@@ -6,7 +6,7 @@ import { batchOf, inBatches, messagesIn, signed } from './messages.ts';
 
 const dayMs = 86_400_000n;
 
-test('messages keep their times in a backup, however far these are apart', async () => {
+test('a backup preserves message timestamps, however far apart', async () => {
   const times = [100n, 101n, 130n, 60n, 0n].map((days) => days * dayMs);
   const messages = times.map((timestamp) => ({ offset: 0n, timestamp, key: null, value: null, headers: [] }));
   const producer = { producerId: 7n, producerEpoch: 1 };

@@ -1,6 +1,6 @@
 import type * as Kafka from '@platformatic/kafka';
 
-/** Messages, out of the batches that a broker sends and into those that a producer does. Pure. */
+/** Converts fetched record batches to messages, and messages to produce batches. */
 
 export interface Message {
   offset: bigint;
@@ -15,10 +15,10 @@ export interface Fetched {
   abortedTransactions: { producerId: bigint; firstOffset: bigint }[] | null;
 }
 
-/** Bits of the attributes of a batch ("Message Format" in Kafka's documentation). */
+/** Batch attribute bits ("Message Format" in the Kafka documentation). */
 const [hasBrokerTime, isTransactional, isMarker] = [1 << 3, 1 << 4, 1 << 5];
 
-/** Those that were committed, from the offset `from` on and before `end`; and the offset that comes after all that was sent. */
+/** The committed messages in [`from`, `end`), and the next offset to fetch. */
 export function messagesIn(
   { records, abortedTransactions }: Fetched,
   from: bigint,
@@ -44,10 +44,9 @@ export function messagesIn(
   return { messages: messages.filter(({ offset }) => offset >= from && offset < end), next };
 }
 
-/** So much becomes one batch, in bytes. */
 const batchBytes = 1 << 18;
 
-/** The library writes the time of a message wrongly that is so far from the first of its batch, in milliseconds: 25 days. */
+/** About 25 days. The client library encodes larger timestamp deltas incorrectly. */
 const longestBatchMs = 2 ** 31 - 1;
 
 export async function* inBatches(fetched: AsyncIterable<Message[]> | Message[][]): AsyncGenerator<Message[]> {
@@ -61,7 +60,7 @@ export async function* inBatches(fetched: AsyncIterable<Message[]> | Message[][]
         [waiting, bytes] = [[], 0];
       }
       waiting.push(message);
-      // With some for what stands around it.
+      // Includes an allowance for record overhead.
       bytes += [message.key, message.value, ...message.headers.flat()].reduce(
         (sum, each) => sum + (each?.length ?? 0),
         16,
@@ -72,7 +71,7 @@ export async function* inBatches(fetched: AsyncIterable<Message[]> | Message[][]
 
 /** Every client can read gzip. */
 export function batchOf({ createRecordsBatch }: typeof Kafka, messages: Message[]): Buffer {
-  // The library writes what is `null` as that, whatever its types say.
+  // The library encodes `null` correctly, despite its types.
   const records = messages.map(({ headers, ...rest }) => ({ ...rest, topic: '', headers: new Map(headers) }));
   return createRecordsBatch(records as Kafka.MessageRecord[], { compression: 'gzip' }).buffer;
 }
@@ -82,7 +81,10 @@ export interface Producer {
   producerEpoch: number;
 }
 
-/** The same batch, by which a broker knows it when it comes again. `sent`: how many messages its partition has had of this producer. */
+/**
+ * Adds the producer ID and sequence number, so that the broker deduplicates retries. `sent` is the number of messages
+ * already sent to the partition.
+ */
 export function signed(
   { crc32c }: typeof Kafka,
   batch: Buffer,
@@ -90,7 +92,7 @@ export function signed(
   sent: number,
 ): Buffer {
   const copy = Buffer.from(batch);
-  // The places of its fields, in bytes. The checksum is of all that comes after it.
+  // Byte offsets in the batch header. The CRC covers everything after it.
   copy.writeBigInt64BE(producerId, 43);
   copy.writeInt16BE(producerEpoch, 51);
   copy.writeInt32BE(sent % 2 ** 31, 53);

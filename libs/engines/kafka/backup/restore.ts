@@ -18,9 +18,11 @@ import {
 } from './files.ts';
 import { signed } from './messages.ts';
 
-/** Brings a backup into a cluster that no client has come to yet. */
+/** Restores a backup into a cluster that has no clients yet. */
 
-/** With these a topic takes every message as it is, and keeps it. It gets its own settings in the end. */
+/**
+ * During the restore, a topic must accept every message unchanged and retain it. Its own config is applied at the end.
+ */
 const whileFilled = {
   'cleanup.policy': 'delete',
   'retention.ms': '-1',
@@ -37,7 +39,7 @@ const listOf = (config: Record<string, string>) =>
 export async function fill(hosts: string[], parts: KeptPart[], access: Access): Promise<void> {
   const partOf = (name: string): KeptPart => {
     const found = parts.find((part) => part.name === name);
-    if (!found) throw new QuorateError('BACKUP_DAMAGED', `it has no file ${name}`);
+    if (!found) throw new QuorateError('BACKUP_DAMAGED', `the file ${name} is missing`);
     return found;
   };
   const contentOf = async (name: string) => {
@@ -65,7 +67,7 @@ export async function fill(hosts: string[], parts: KeptPart[], access: Access): 
   }
 }
 
-/** Gives the topic these settings and no others. A newer version may not know all of them any more. */
+/** Replaces the topic's config, skipping keys that this Kafka version no longer has. */
 const configure = (brokers: Brokers, name: string, config: Record<string, string>) =>
   brokers.atAny(async (connection, kafka) => {
     const topic = { resourceType: ofTopic, resourceName: name };
@@ -75,8 +77,8 @@ const configure = (brokers: Brokers, name: string, config: Record<string, string
   });
 
 /**
- * Answers the offset at which each partition begins. What an attempt before has left is cut off: the settings of a cluster may forbid to
- * delete a topic.
+ * Returns each partition's start offset. Data from an earlier attempt is truncated, because topic deletion may be
+ * disabled.
  */
 async function makeEmpty(
   brokers: Brokers,
@@ -112,7 +114,7 @@ async function makeEmpty(
   return firsts;
 }
 
-/** Consumer groups count on each message being there once, also where its answer was lost and it is sent again. */
+/** Produces idempotently: a duplicate from a retry would shift the consumer group positions. */
 async function send(
   brokers: Brokers,
   name: string,
@@ -141,7 +143,7 @@ async function send(
     if (Number(has) !== sent[partition])
       throw kafkaError(
         'KAFKA_REFUSED',
-        `${name}-${partition} has ${has} messages, and was sent ${sent[partition]}`,
+        `${name}-${partition} has ${has} messages, but ${sent[partition]} were sent`,
       );
   }
 }

@@ -11,38 +11,35 @@ import { requestsOf, timeoutMs } from './requests.ts';
 import { changeTopics, ofTopic, readTopics, set } from './topics.ts';
 import { type UserKeeper, userKeeper } from './users.ts';
 
-/** What is asked of one member, and told to all through it. Votes are a matter of the controller that leads, and all else of a broker. */
+/** The admin client for one member. Voter changes go to the active controller, and all other changes to a broker. */
 export interface KafkaMember extends Connection<MemberFact> {
-  /** Gives the controller a vote that listens there. */
   addVoter(voter: Voter, listeners: Listener[]): Promise<void>;
-  /** Has all others find it there. `epoch`: that of the leader. */
+  /** Updates a voter's endpoints. `epoch` is the leader epoch. */
   updateVoter(voter: Voter, listeners: Listener[], epoch: number): Promise<void>;
   removeVoter(voter: Voter): Promise<void>;
-  /** Has it count these members no more for the features that all know. They will never be there again. */
+  /** Stops permanently removed controllers from blocking feature upgrades. */
   forget(gone: number[]): Promise<void>;
   partitions(): Promise<Partition[]>;
-  /** Begins to move them, with so many bytes a second at most for each member. */
+  /** Starts a reassignment, throttled per broker. */
   move(moves: Move[], bytesPerSecond: number): Promise<void>;
-  /** Lets partitions that are on their way stay where they were. */
   cancelMoves(): Promise<void>;
-  /** Limits what moves already to so many bytes a second. */
+  /** Changes the throttle of running reassignments. */
   limit(bytesPerSecond: number): Promise<void>;
-  /** Has all partitions take writes while so many copies are in sync, unless their topics say otherwise. */
+  /** Sets the cluster-wide min.insync.replicas. */
   setLeastInSync(copies: number): Promise<void>;
-  /** These of them that there are. */
+  /** Omits topics that do not exist. */
   topics(asked: Topic[]): Promise<TopicsFact>;
   changeTopics(change: TopicsChange): Promise<void>;
   users: UserKeeper;
-  /** Takes the limit off again. */
   endThrottle(): Promise<void>;
-  /** Lets all use what all know. `gone`: the numbers of members that will never be there again. */
+  /** Upgrades all features to their highest supported level. `gone` are the IDs of permanently removed members. */
   raiseFeatures(gone: number[]): Promise<void>;
 }
 
 export type Voter = Pick<ControllerFact, 'number' | 'directory'>;
 export type Connect = ConnectTo<KafkaMember>;
 
-/** Numbers of Kafka's protocol. */
+/** Kafka protocol constants. */
 const remove = 1 as const;
 const ofControllers = 2;
 
@@ -54,7 +51,7 @@ const setForAll = (names: string[], value: number) => ({
   configs: names.map((name) => ({ name, configOperation: set, value: String(value) })),
 });
 
-/** Of a member that has only the other part. */
+/** A dedicated broker has no controller port, and vice versa. */
 function noSuchPart(error: unknown): null {
   if (isClosed(error)) return null;
   throw error;
@@ -77,7 +74,7 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
       ).catch(noSuchPart);
       return { role: 'follower' };
     },
-    // A member passes them on to who led when it last asked, so the leader itself is told.
+    // Sent directly to the active controller, because a broker may forward to a stale one.
     addVoter: (voter, listeners) =>
       at(here.controller, (connection, kafka) =>
         requestsOf(kafka).addVoter.async(connection, voter, listeners),
@@ -89,8 +86,8 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
       }),
     removeVoter: (voter) =>
       at(here.controller, (connection, kafka) => requestsOf(kafka).removeVoter.async(connection, voter)),
-    // Kafka keeps what those said who are gone, and uses nothing that they did not know. It lists none that has only said where it
-    // listens for others, with TLS or without.
+    // Kafka keeps the registrations of removed controllers, and enables no feature that they did not support. It does
+    // not list those registered only for the other listener (TLS or plaintext).
     forget: (gone) =>
       at(here.controller, async (connection, kafka) => {
         const { known } = await featuresOf(connection, kafka);
@@ -130,7 +127,7 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
         await kafka.alterPartitionReassignmentsV0.api
           .async(connection, timeoutMs, true, topics)
           .catch((error: unknown) => {
-            // It has arrived meanwhile.
+            // The reassignment has just finished.
             if (!isRefusal(error, 'NO_REASSIGNMENT_IN_PROGRESS')) throw error;
           });
       }),
@@ -165,7 +162,7 @@ export const connectKafka: Connect = (ip, signal, { tls } = {}) => {
             resourceName,
             configs: names.map((name) => ({ name, configOperation: remove, value: null })),
           });
-        // The rates last: by these it is seen that there is something to take off.
+        // Remove the rates last: they signal that cleanup is still needed.
         for (const some of [topics.map(off(ofTopic, lists)), [off(ofBroker, rates)(ofAll)]])
           await kafka.incrementalAlterConfigsV1.api.async(connection, some, false);
       }),

@@ -5,31 +5,27 @@ import { isKafkaError, kafkaError } from '../errors.ts';
 import { refusalsIn } from './refusals.ts';
 import { timeoutMs } from './requests.ts';
 
-/** How a server of Kafka is spoken to. */
-
-/** What is done on a connection. */
 export type Use<Value> = (connection: Kafka.Connection, kafka: typeof Kafka) => Promise<Value>;
 
-/** How a connection comes with TLS, to members whose certificate is good for this name. */
 export const tlsOptions = (tls: TrustedName | undefined) =>
   tls ? { tls: { ca: tls.authority, servername: tls.name, ...tls.pair } } : {};
 
-/** It takes a second to load, which those are spared who have no Kafka. */
+/** Loaded lazily, because the import takes a second. */
 export const loadKafka = () => import('@platformatic/kafka');
 
-/** One that is not open yet. Each answer may take so long, in milliseconds. */
+/** Does not connect yet. `limitMs` is the request timeout. */
 export function connectionFor(kafka: typeof Kafka, tls: TrustedName | undefined, limitMs: number) {
   const connection = new kafka.Connection('quorate', {
     connectTimeout: timeoutMs,
     requestTimeout: limitMs,
     ...tlsOptions(tls),
   });
-  // Whoever waits for it is told.
+  // Pending requests receive the error.
   connection.on('error', () => undefined);
   return connection;
 }
 
-/** Runs things on a connection of their own, at a port of this member. They reject with KAFKA_UNREACHABLE or KAFKA_REFUSED. */
+/** Runs each call on a new connection to this member. Rejects with KAFKA_UNREACHABLE or KAFKA_REFUSED. */
 export const speakTo = (ip: string, signal: AbortSignal, tls: TrustedName | undefined) =>
   async function at<Value>(port: number, use: Use<Value>): Promise<Value> {
     const kafka = await loadKafka();
@@ -60,6 +56,5 @@ export function asOurs(host: string, error: unknown): unknown {
   return kafkaError('KAFKA_REFUSED', `${host}: ${[...new Set(refusals)].join('; ')}`, {}, error);
 }
 
-/** The member is there, and nothing listens at that port. */
 export const isClosed = (error: unknown): boolean =>
   error instanceof Error && (('code' in error && error.code === 'ECONNREFUSED') || isClosed(error.cause));

@@ -12,21 +12,21 @@ import { isRefusal } from './refusals.ts';
 import { timeoutMs } from './requests.ts';
 import { ofTopic, settingsOf } from './topics.ts';
 
-/** What controllers and brokers are asked about the whole cluster. */
+/** Cluster-wide queries to controllers and brokers. */
 
-/** A number of Kafka's protocol, in requests about settings. */
+/** The resource type in config requests. */
 export const ofBroker = 4 as const;
 
-/** The settings that all members have. Those of one member can be set at that member alone. */
+/** The cluster-wide default config. A per-broker config can be set only on that broker. */
 export const ofAll = '';
 
 export const rates = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
 export const least = 'min.insync.replicas';
 
-/** A controller that has not caught up for so long is behind, in milliseconds. */
+/** A controller is lagging if it has not caught up for this long. */
 const behindMs = 5000;
 
-/** Of a controller; `undefined` where it does not lead. */
+/** Returns `undefined` unless this is the active controller. */
 export async function quorumOf(
   connection: Kafka.Connection,
   kafka: typeof Kafka,
@@ -56,7 +56,6 @@ export async function quorumOf(
   };
 }
 
-/** Of a broker. */
 export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafka): Promise<BrokersFact> {
   const { partitions, brokers, ...zones } = await partitionsOf(connection, kafka);
   const behind = partitions.filter(({ copies, inSync }) => inSync.length < copies.length);
@@ -89,7 +88,7 @@ export async function brokersOf(connection: Kafka.Connection, kafka: typeof Kafk
 export async function partitionsOf(connection: Kafka.Connection, kafka: typeof Kafka) {
   const { metadataV12, listPartitionReassignmentsV0 } = kafka;
   const { brokers, topics } = await metadataV12.api.async(connection, null, false, false).catch((error) => {
-    // A partition without a leader is an error in an answer that is whole.
+    // A leaderless partition raises an error, but the response is complete.
     if (error instanceof kafka.ResponseError && 'response' in error)
       return error.response as Kafka.metadataV12.MetadataResponse;
     throw error;

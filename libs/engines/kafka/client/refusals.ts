@@ -1,4 +1,4 @@
-/** What Kafka says where it refuses a request, by the errors of its client. */
+/** Extracts Kafka error codes from the client library's errors. */
 
 interface Refusal {
   apiId: string;

@@ -3,7 +3,7 @@ import type { ControllerFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
 import type { Listener } from '../tls.ts';
 
-/** Requests of Kafka's protocol that its client does not have, each as in the file of its name in Kafka's source. */
+/** Requests that the client library lacks. Each follows the message definition of the same name in Kafka's source. */
 
 type Parse = Kafka.ResponseParser<void>;
 type Features = NonNullable<Kafka.apiVersionsV3.ApiVersionsResponse['supportedFeatures']>;
@@ -14,11 +14,10 @@ const appendListeners = (writer: Kafka.Writer, listeners: Listener[]): Kafka.Wri
     each.appendString(name).appendString(host).appendUnsignedInt16(port),
   );
 
-/** For an answer to any request. */
 export const timeoutMs = 5000;
 
 export function requestsOf({ createAPI, Writer, ResponseError, produceV9 }: typeof Kafka) {
-  /** All of them are answered alike. */
+  /** These requests share one response format. */
   const parse: Parse = (_, apiKey, version, reader) => {
     reader.readInt32();
     const [code, text] = [reader.readInt16(), reader.readNullableString()];
@@ -50,7 +49,7 @@ export function requestsOf({ createAPI, Writer, ResponseError, produceV9 }: type
             .appendUUID(directory),
           listeners,
         )
-          // The versions of its protocol that it knows: with these alone, votes are given and taken.
+          // The supported kraft.version range, which voter changes require.
           .appendInt16(0)
           .appendInt16(1)
           .appendTaggedFields()
@@ -68,7 +67,7 @@ export function requestsOf({ createAPI, Writer, ResponseError, produceV9 }: type
         Writer.create().appendString(null).appendInt32(number).appendUUID(directory).appendTaggedFields(),
       parse,
     ),
-    /** Sends a batch as it is, which all copies in sync are to confirm. */
+    /** Sends an encoded batch with acks=all. */
     produceBatch: createAPI<[topic: string, partition: number, batch: Buffer, limitMs: number], unknown>(
       0,
       9,
@@ -85,7 +84,7 @@ export function requestsOf({ createAPI, Writer, ResponseError, produceV9 }: type
           .appendTaggedFields(),
       produceV9.parseResponse,
     ),
-    /** What a controller tells the leader of itself when it starts: which features it knows. */
+    /** A controller normally sends this at startup, to announce its supported features. */
     registerController: createAPI<[number: number, features: Features], void>(
       70,
       0,
@@ -94,7 +93,7 @@ export function requestsOf({ createAPI, Writer, ResponseError, produceV9 }: type
           .appendInt32(number)
           .appendUUID(null)
           .appendBoolean(false)
-          // Nobody comes to it.
+          // A placeholder that is never contacted.
           .appendArray(['gone.invalid'], (writer, host) =>
             writer
               .appendString('CONTROLLER')

@@ -2,14 +2,14 @@ import type * as Kafka from '@platformatic/kafka';
 import type { Topic, TopicsChange, TopicsFact } from '../topics.ts';
 import { timeoutMs } from './requests.ts';
 
-/** Requests about topics, and about settings of whatever has some. */
+/** Topic and config requests. */
 
-/** Numbers of Kafka's protocol. */
+/** Kafka protocol constants. */
 export const ofTopic = 2 as const;
 export const set = 0 as const;
 const unset = 1 as const;
 
-/** By the name of the topic or the number of the member, and that of the setting. */
+/** Keyed by `<topic name or broker ID> <config key>`. */
 export async function settingsOf(
   connection: Kafka.Connection,
   kafka: typeof Kafka,
@@ -23,7 +23,7 @@ export async function settingsOf(
   );
 }
 
-/** `counts`: how many partitions each topic has that there is. */
+/** `counts`: the partition count of each existing topic. */
 export async function readTopics(
   connection: Kafka.Connection,
   kafka: typeof Kafka,
@@ -49,7 +49,7 @@ export async function readTopics(
   );
 }
 
-/** Each of these may be told again. */
+/** Safe to retry. */
 export async function changeTopics(
   connection: Kafka.Connection,
   kafka: typeof Kafka,
@@ -57,14 +57,14 @@ export async function changeTopics(
 ): Promise<void> {
   const { createTopicsV7, createPartitionsV3, incrementalAlterConfigsV1 } = kafka;
   const made = created.map(({ name, partitions, copies = -1, config = {} }) => ({
-    // Without a number, Kafka goes by its own settings.
+    // -1 selects the broker's default replication factor.
     name,
     numPartitions: partitions,
     replicationFactor: copies,
     assignments: [],
     configs: Object.entries(config).map(([each, value]) => ({ name: each, value: String(value) })),
   }));
-  // Kafka does the rest of a request where it refuses one topic. So do we.
+  // Like Kafka, continue with the rest if one topic is rejected.
   const failures: unknown[] = [];
   const later = (error: unknown) => void failures.push(error);
   if (made.length > 0) await createTopicsV7.api.async(connection, made, timeoutMs, false).catch(later);

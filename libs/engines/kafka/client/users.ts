@@ -5,8 +5,8 @@ import { app, type RightsChange, type UsersSaid } from '../users.ts';
 import { isRefusal } from './refusals.ts';
 
 /**
- * Requests about users. Kafka tells nobody which password a user has. So each that Quorate has made has a right that never applies, since
- * the host that it is for names the version of its password.
+ * User and ACL requests. Kafka does not reveal passwords, so each managed user has a marker ACL with the password
+ * version in its host field. That ACL never matches a client.
  */
 
 export interface UserKeeper extends AccessKeeper {
@@ -14,24 +14,23 @@ export interface UserKeeper extends AccessKeeper {
   changeRights(change: RightsChange): Promise<void>;
 }
 
-/** Runs this on a connection of its own. */
+/** Runs the call on a new connection. */
 type At = <Value>(
   use: (connection: Kafka.Connection, kafka: typeof Kafka) => Promise<Value>,
 ) => Promise<Value>;
 
-/** SCRAM-SHA-512, by its number in Kafka's protocol. */
+/** SCRAM-SHA-512. */
 const mechanism = 2;
 const iterations = 8192;
 
-/** Where the password of a user is about to change. */
+/** The marker version while a password is being changed. */
 const changing = 'changing';
-/** How a host begins that is none, and names a version. */
+/** The host prefix of a marker ACL. */
 const markStart = 'quorate:';
 const anyHost = '*';
 const principalOf = (name: string) => `User:${name}`;
 
 export function userKeeper(at: At): UserKeeper {
-  /** The right that names the version of a password. */
   const mark = (kafka: typeof Kafka, name: string, version: string): Kafka.Acl => ({
     resourceType: kafka.ResourceTypes.CLUSTER,
     resourceName: 'kafka-cluster',
@@ -76,7 +75,7 @@ export function userKeeper(at: At): UserKeeper {
       }),
     keepUser: (name, password, version) =>
       at(async (connection, kafka) => {
-        // Whoever goes on after a crash sees that it is to be done again.
+        // After a crash, this marker causes a retry.
         await kafka.createAclsV3.api.async(connection, [mark(kafka, name, changing)]);
         const salt = randomBytes(32);
         const saltedPassword = pbkdf2Sync(password, salt, iterations, 64, 'sha512');
@@ -88,7 +87,7 @@ export function userKeeper(at: At): UserKeeper {
         );
         await kafka.deleteAclsV3.api.async(connection, marks);
       }),
-    // It has none.
+    // Kafka has no databases.
     keepDatabase: async () => undefined,
     endUser: (name) =>
       at(async (connection, kafka) => {
@@ -96,7 +95,7 @@ export function userKeeper(at: At): UserKeeper {
         await ended.catch((error: unknown) => {
           if (!isRefusal(error, 'RESOURCE_NOT_FOUND')) throw error;
         });
-        // Who is connected stays so, and may do nothing any more.
+        // Open connections survive, but lose all permissions.
         await kafka.deleteAclsV3.api.async(connection, [all(kafka, principalOf(name))]);
       }),
     changeRights: ({ given, taken }) =>
@@ -110,7 +109,7 @@ export function userKeeper(at: At): UserKeeper {
 
 const nameOf = ({ principal }: Kafka.Acl): string => principal.replace(/^User:/, '');
 
-/** Whoever gives rights by hand may name hosts, too. */
+/** Manually created ACLs may also name hosts. */
 const isMark = ({ host }: Kafka.Acl): boolean => host.startsWith(markStart);
 
 type Words = Pick<
@@ -118,7 +117,7 @@ type Words = Pick<
   'AclOperations' | 'AclPermissionTypes' | 'ResourceTypes' | 'ResourcePatternTypes'
 >;
 
-/** As in `UsersSaid`. */
+/** See `UsersSaid` for the format. */
 export const rightOf = (kafka: Words, each: Kafka.Acl): string =>
   [
     ...[nameOf(each), wordOf(kafka.AclPermissionTypes, each.permissionType)],
@@ -129,7 +128,7 @@ export const rightOf = (kafka: Words, each: Kafka.Acl): string =>
 export function aclOf(kafka: Words, right: string): Kafka.Acl {
   const [name = '', permission, operation, type, pattern, ...rest] = right.split(' ');
   return {
-    // Names of groups may have spaces.
+    // Group names may contain spaces.
     resourceName: rest.join(' '),
     principal: principalOf(name),
     host: anyHost,

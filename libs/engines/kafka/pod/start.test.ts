@@ -12,7 +12,7 @@ test("the JVM gets G1, and without a memory limit the heap that Kafka's own scri
   assert.equal(optionsWith({}, { 'memory.max': String(2 ** 30) }), '-XX:+UseG1GC');
 });
 
-test('a heap or a collector from spec.pod.env is not contradicted', () => {
+test('heap and GC options in spec.pod.env are not overridden', () => {
   assert.equal(optionsWith({ KAFKA_HEAP_OPTS: '-Xms4G' }), '-XX:+UseG1GC -Xms4G');
   assert.equal(optionsWith({ JAVA_TOOL_OPTIONS: '-XX:MaxRAMPercentage=50 -XX:+UseSerialGC' }), '');
 });

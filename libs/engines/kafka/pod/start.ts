@@ -1,25 +1,23 @@
 import { printFunction, script } from '../../../members/scripts/load.ts';
 
-/** How the process of a member is started: a shell script for the official image of Kafka. */
+/** The entrypoint script for the official Kafka image. */
 
 export const ports = { client: 9092, controller: 9093 };
 
-/** The same with TLS. */
 export const tlsPorts: typeof ports = { client: 9094, controller: 9095 };
 
-/** Where it hears clients outside the Kubernetes cluster, with TLS if others inside come with it. */
+/** The listener for clients outside the Kubernetes cluster. It uses TLS if internal clients do. */
 export const externalPort = 9097;
 
-/** Where a member keeps all that it has. */
 export const dataFolder = '/data';
 
-/** Where it finds its certificate, and where it puts that and its key into one file, as Kafka wants them. */
+/** Kafka needs the certificate and key in one file, so the script combines them into `tlsPair`. */
 export const tlsFolder = '/etc/kafka-tls';
 export const tlsPair = `${dataFolder}/tls.pem`;
 
 /**
- * How long a member that starts waits for the controller that leads, before it ends. One that votes waits for a majority, and would miss
- * it if it ended meanwhile. A broker alone has been seen to wait for ever beside a leader that all others had found, so it tries anew.
+ * How long a starting member waits for the active controller before it exits. A voter must stay up for a quorum to
+ * form. A dedicated broker has been seen to hang although all others had found the controller, so it restarts.
  */
 const patienceMs = { voter: 86_400_000, broker: 120_000 };
 

@@ -3,29 +3,29 @@ import { partsOf } from '../../../members/spec/versions.ts';
 import type { Voter } from '../client/client.ts';
 import { isMoving, type KafkaSaid, metadataVersion, type Partition } from '../facts.ts';
 
-/** What members of simulated Kafka know, and keep on their volumes. */
+/** The state of simulated Kafka members. */
 
-/** A controller, and by which of its listeners the others know it. */
+/** A voter and its registered listener names. */
 export interface KnownVoter extends Voter {
   listeners: string[];
 }
 
-/** What the controllers agree on. */
+/** The replicated cluster metadata. */
 export interface Metadata {
-  /** The later, the higher. */
+  /** Increases with each change. */
   number: number;
   voters: KnownVoter[];
-  /** `before`: who had a copy when it began to move. */
+  /** `before`: the replicas at the start of a reassignment. */
   partitions: (Partition & { before?: number[] })[];
-  /** With fewer copies in sync, partitions take no messages. */
+  /** min.insync.replicas. */
   least: number;
-  /** The limit for partitions that move. */
+  /** The reassignment throttle. */
   rate?: number | undefined;
-  /** The level of the version whose features are used. */
+  /** The metadata.version level. */
   features: number;
 }
 
-/** Kafka refuses it for a partition that no member of before has all messages of. */
+/** Kafka refuses to cancel if none of the original replicas is in sync. */
 export function cancelMoves({ partitions }: Metadata): void {
   for (const partition of partitions.filter(isMoving)) {
     const { before = [] } = partition;
@@ -34,29 +34,29 @@ export function cancelMoves({ partitions }: Metadata): void {
   }
 }
 
-/** What a member keeps on its volume. */
+/** The state on a member's volume. */
 export interface Data extends Voter {
   metadata?: Metadata;
-  /** The numbers of the messages that it has, in order, by their partition. */
+  /** Message sequence numbers, by partition. */
   logs: Record<string, number[]>;
 }
 
 export interface Server {
   process: Process;
   data: Data;
-  /** It has found the leader since it was started. */
+  /** It has reached the active controller since it started. */
   serves: boolean;
 }
 
 export const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | undefined;
 
-/** That of the first patch of a version. Only members of that one begin where the log has none. */
+/** The level of patch release 0, the only one that starts without a metadata.version. */
 export const firstLevel = 21;
 
 export const levelOf = ({ image }: Process): number =>
   firstLevel + partsOf(image.split(':').at(-1) ?? '').patch;
 
-/** What is on the volume of a member that was observed, as far as it follows from what all members said. */
+/** Reconstructs an observed member's volume from the status of all members. */
 export function diskFrom(name: string, answers: Record<string, KafkaSaid>): Disk | undefined {
   const said = answers[name];
   const all = Object.values(answers).flatMap((each) => (each.ok ? each.value : []));
@@ -65,7 +65,7 @@ export function diskFrom(name: string, answers: Record<string, KafkaSaid>): Disk
   if (!said?.ok || !quorum || !held) return undefined;
   const number = Number(name.slice(name.lastIndexOf('-') + 1));
   const known = [...quorum.voters, ...quorum.observers].find((each) => each.number === number);
-  // How many partitions there are is known, and not where each of them is.
+  // The facts have partition counts but no assignments.
   const voters = quorum.voters.map((each) => ({ ...each, listeners: quorum.listeners[each.number] ?? [] }));
   const features = held[metadataVersion]?.[0] ?? firstLevel;
   const metadata: Metadata = { number: 0, voters, partitions: [], least: 1, features };

@@ -10,7 +10,7 @@ import { nextMoves } from '../reassignment.ts';
 import { levelOf, type Server } from './data.ts';
 import { isBroker, isController } from './listeners.ts';
 
-/** What a member of simulated Kafka says while these are up. */
+/** The status of a simulated member. */
 export function saidBy(server: Server, leads: boolean, up: Server[]): MemberFact {
   const { metadata } = server.data;
   if (!metadata || (!leads && isController(server))) return { role: 'follower' };

@@ -1,9 +1,8 @@
 import type { Process } from '../../../members/simulator/node.ts';
 import type { Server } from './data.ts';
 
-/** How members of simulated Kafka come to each other, by what their configurations say. */
+/** Connectivity between simulated members, derived from their config. */
 
-/** What the configuration of a member says under this name, as a list. */
 export const listIn = ({ command }: Process, name: string): string[] =>
   new RegExp(`^${name}=(.*)$`, 'm').exec(command[2] ?? '')?.[1]?.split(',') ?? [];
 
@@ -13,7 +12,9 @@ export const isBroker = ({ process }: Pick<Server, 'process'>): boolean =>
 export const isController = ({ process }: Server): boolean =>
   listIn(process, 'process.roles').includes('controller');
 
-/** Members come to each other in one way each, and a controller that does not know how to come to a voter ends. */
+/**
+ * Reports listener mismatches. Each member connects through one listener, and a controller exits if a voter lacks it.
+ */
 export function unheard(servers: Server[]): string[] {
   return servers.flatMap(({ process, data }) => {
     const [broker = ''] = listIn(process, 'inter.broker.listener.name');
@@ -26,15 +27,16 @@ export function unheard(servers: Server[]): string[] {
     const [controller = ''] = listIn(process, 'controller.listener.names');
     const unknown = (data.metadata?.voters ?? []).filter(({ listeners }) => !listeners.includes(controller));
     return [
-      ...deaf.map((other) => `${other.process.name} does not hear ${process.name}, which comes to ${broker}`),
+      ...deaf.map(
+        (other) => `${other.process.name} lacks the listener ${broker}, which ${process.name} uses`,
+      ),
       ...unknown.map(
-        ({ number }) => `${process.name} does not know where controller ${number} has ${controller}`,
+        ({ number }) => `${process.name} has no ${controller} endpoint for controller ${number}`,
       ),
     ];
   });
 }
 
-/** Where this member tells clients outside the Kubernetes cluster to come to it. */
 export const externalAddress = (process: Process): string | undefined =>
   listIn(process, 'advertised.listeners')
     .find((each) => each.startsWith(externalStart))
@@ -42,7 +44,6 @@ export const externalAddress = (process: Process): string | undefined =>
 
 const externalStart = 'EXTERNAL://';
 
-/** Where clients come to, by the names of the listeners. */
 export const clientListeners = (servers: Server[]): string[] => {
   const all = servers.flatMap(({ process }) => listIn(process, 'listeners'));
   return [...new Set(all.flatMap((each) => /^CLIENT\w*/.exec(each) ?? []))].sort();

@@ -22,24 +22,27 @@ import { clientListeners, isBroker, isController, listIn, unheard } from './list
 import { usersLikeness } from './users.ts';
 
 /**
- * Kafka in small, for simulated worlds: which controllers vote and who leads them, where partitions are, and what becomes of
- * messages. Producers write all the time to every partition that takes it, and know what was confirmed.
+ * Simulates Kafka: the controller quorum, partition placement and messages. Producers write continuously to every
+ * writable partition, and track acknowledgements.
  */
 
 export interface KafkaLikeness extends FamiliarLikeness<KafkaSaid> {
   connect: Connect;
-  /** Confirmed messages that a partition goes on without. */
+  /** Includes acknowledged messages that a partition has lost. */
   violations: string[];
-  /** So many controllers vote, and these members have all copies of all partitions, in sync. */
+  /** There are this many voters, and all replicas are on these members and in sync. */
   isWhole(members: string[], voters: number): boolean;
-  /** A majority of the controllers and the latest copy of each partition are on volumes that stay; and so many members can take all. */
+  /**
+   * A controller majority and an in-sync replica of each partition survive on volumes, and this many members can hold
+   * all replicas.
+   */
   isRecoverable(members: number): boolean;
-  /** Where clients come to, by the names of the listeners. */
+  /** The names of the client listeners. */
   listeners(): string[];
   users(): UsersSaid;
-  /** The log has no version, as if its first leader had been lost too soon. */
+  /** Simulates the early loss of the first active controller. */
   loseMetadataVersion(): void;
-  /** A partition takes messages, and would take none without this member. */
+  /** A writable partition would reject writes without this member. */
   isNeeded(member: string): boolean;
 }
 
@@ -47,7 +50,7 @@ const topics = ['a', 'b', 'c', 'd'];
 
 const namesOf = (listeners: Listener[]): string[] => listeners.map(({ name }) => name);
 
-/** `there`: topics of the spec, and users. What is written to them is no matter of this. */
+/** `there`: the existing users and spec topics. Writes to those topics are not simulated. */
 export function kafkaLikeness(
   disks: () => Map<string, Disk> = () => new Map(),
   there: { topics?: TopicsFact; users?: UsersSaid } = {},
@@ -79,7 +82,7 @@ export function kafkaLikeness(
     [leader] = candidates.sort((a, b) => (b.data.metadata?.number ?? 0) - (a.data.metadata?.number ?? 0));
   }
 
-  /** What has changed reaches all that are there. */
+  /** Replicates a metadata change to all running members. */
   function agree(change: (metadata: Metadata) => void): void {
     const metadata = leader?.data.metadata;
     if (!metadata) return;
@@ -112,7 +115,7 @@ export function kafkaLikeness(
 
   function lead(partition: Partition): void {
     const present = partition.inSync.filter(byNumber);
-    // The last that were in sync stay so: nobody else has all messages.
+    // The ISR never becomes empty: no other replica has all messages.
     if (present.length > 0) partition.inSync = present;
     const before = partition.leader;
     partition.leader = partition.copies.find((number) => present.includes(number));
@@ -125,16 +128,16 @@ export function kafkaLikeness(
     const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.logs[name] ?? []));
     const all = confirmed.get(name) ?? new Set();
     const missing = [...all].filter((message) => !has.includes(message));
-    // What no volume has any more is nobody's fault, and not to be found again.
+    // A message that survives on no volume is unrecoverable, and not a violation.
     for (const message of missing) all.delete(message);
     const lost = missing.filter((message) => kept.has(message));
     if (lost.length > 0)
       violations.push(
-        `member ${partition.leader} leads ${name} without ${lost.join()}, which were confirmed`,
+        `member ${partition.leader} leads ${name} without the acknowledged messages ${lost.join()}`,
       );
   }
 
-  /** Each copy that is behind takes a moment. */
+  /** A lagging replica takes a few ticks to catch up. */
   function copy(partition: Partition): void {
     const name = nameOf(partition);
     const from = byNumber(partition.leader ?? 0);
@@ -170,9 +173,9 @@ export function kafkaLikeness(
     return server;
   }
 
-  /** Nobody but a broker takes it, and only while a controller leads. */
+  /** Takes effect only on a broker, and only while there is an active controller. */
   async function tellBroker(ip: string, change: (metadata: Metadata) => void): Promise<void> {
-    if (!isBroker(at(ip))) throw kafkaError('KAFKA_UNREACHABLE', `${ip} is no broker`);
+    if (!isBroker(at(ip))) throw kafkaError('KAFKA_UNREACHABLE', `${ip} is not a broker`);
     agree(change);
   }
 
@@ -183,7 +186,7 @@ export function kafkaLikeness(
 
   function changeVoters(change: (voters: KnownVoter[]) => KnownVoter[]): void {
     const voters = change(leader?.data.metadata?.voters ?? []);
-    if (!isMajority(voters)) throw kafkaError('KAFKA_REFUSED', 'these would have no majority');
+    if (!isMajority(voters)) throw kafkaError('KAFKA_REFUSED', 'the new voter set would have no quorum');
     agree((metadata) => {
       metadata.voters = voters;
     });
@@ -245,7 +248,7 @@ export function kafkaLikeness(
         }),
         logs: {},
       } satisfies Data;
-      // Of one that was observed: it goes on.
+      // An observed member is already running.
       const { leads } = process.disk;
       delete process.disk['leads'];
       const server = { process, data: dataOf(process.disk) as Data, serves: leads !== undefined };
@@ -274,7 +277,7 @@ export function kafkaLikeness(
       look: async () => saidBy(at(ip), at(ip) === leader, up()),
       async addVoter({ number, directory }, listeners) {
         const server = at(ip) && byNumber(number);
-        if (server && !isController(server)) violations.push(`broker ${number} gets a vote`);
+        if (server && !isController(server)) violations.push(`broker ${number} was added as a voter`);
         changeVoters((voters) => [...voters, { number, directory, listeners: namesOf(listeners) }]);
       },
       async updateVoter({ number }, listeners) {

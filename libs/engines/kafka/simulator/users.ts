@@ -3,7 +3,7 @@ import type { UserKeeper } from '../client/users.ts';
 import { kafkaError } from '../errors.ts';
 import { app, type UsersSaid } from '../users.ts';
 
-/** Users of simulated Kafka, as all members know them. */
+/** Simulated users, shared by all members. */
 export function usersLikeness(
   said: UsersSaid = { app: null, access: { users: {}, databases: {} }, rights: [] },
 ) {

@@ -5,16 +5,16 @@ import { copiesElsewhere } from '../reassignment.ts';
 import type { Limit, MovePartitions } from '../steps/index.ts';
 import { brokersIn, type Overview, type Place, type World } from '../topology.ts';
 
-/** Partitions that move from one member to another: some at a time, by Kafka itself, which goes on whatever becomes of us. */
+/** Partition reassignment, in batches. Kafka completes a batch even if Quorate is down. */
 
 const rateIn = ({ spec }: World): number => Math.ceil(amountOf(spec.moveRate) ?? 0);
 
 const paused = (why: string): Decided & { isPaused: true } => ({
-  message: `${why}; that is paused, since spec.moveRate is 0`,
+  message: `${why}; currently paused because spec.moveRate is 0`,
   isPaused: true,
 });
 
-/** What waits for paused moves holds up nothing else. The runbook names the same situation again at its end, to tell of it. */
+/** A paused reassignment must not block other work. The runbook lists the situation again at its end, to report it. */
 export const unlessPaused = ({ reason, decide }: Situation<World>): Situation<World> => ({
   reason,
   decide(world) {
@@ -28,7 +28,7 @@ function movePartitions(world: World, { place }: Overview, members: number[], wh
   return { step: 'movePartitions', why, args };
 }
 
-/** Moves all partitions to these members; `undefined` when they have them. */
+/** Moves all replicas to these members. Returns `undefined` when done. */
 export function emptying(
   world: World,
   overview: Overview,
@@ -39,39 +39,39 @@ export function emptying(
   const left = copiesElsewhere(copies, members);
   if (moving > 0)
     return {
-      message: `${why}: ${moving} partitions are on their way, and ${left} copies are to follow`,
+      message: `${why}: ${moving} partitions are being reassigned, with ${left} more replicas pending`,
       requeueAfterMs: 1000,
     };
   if (left === 0) return undefined;
   if (mostCopies > members.length) {
-    const evidence = `there are partitions with ${mostCopies} copies, and ${members.length} members for them`;
+    const evidence = `some partitions have replication factor ${mostCopies}, but only ${members.length} brokers can host them`;
     return {
       message: `${why}: ${evidence}`,
       blocked: {
-        rule: 'no member leaves whose copies of partitions nobody can take',
+        rule: 'a broker is not removed unless other brokers can take its replicas',
         evidence,
-        action: `set spec.members to ${mostCopies} or more; or lower the number of copies by kafka-reassign-partitions.sh`,
+        action: `set spec.members to ${mostCopies} or more; or lower the replication factor with kafka-reassign-partitions.sh`,
       },
       requeueAfterMs: 10_000,
     };
   }
-  const message = `${why}: ${left} copies of partitions move to other members`;
+  const message = `${why}: reassigning ${left} partition replicas to other brokers`;
   if (rateIn(world) === 0) return paused(message);
   return { message, steps: [movePartitions(world, overview, members, message)], requeueAfterMs: 1000 };
 }
 
-/** Members that are gone with their disks: others get copies of what they had. */
+/** Reassigns the replicas of permanently lost brokers. */
 export const restoringCopies: Situation<World> = {
   reason: 'RestoringCopies',
   decide(world) {
     const { overview } = world;
     const members = brokersIn(world);
     if (!overview || copiesElsewhere(overview.partitions.copies, members) === 0) return undefined;
-    return emptying(world, overview, members, 'members are gone with their disks');
+    return emptying(world, overview, members, 'brokers were lost with their disks');
   },
 };
 
-/** Whoever came last has little. */
+/** Rebalances, because a new broker starts with no replicas. */
 export const spreading: Situation<World> = {
   reason: 'Spreading',
   decide(world) {
@@ -80,28 +80,28 @@ export const spreading: Situation<World> = {
     const { uneven, partitions } = overview;
     if (partitions.moving > 0)
       return {
-        message: `${partitions.moving} partitions are on their way${uneven > 0 ? `, and ${uneven} at least are to follow` : ''}`,
+        message: `${partitions.moving} partitions are being reassigned${uneven > 0 ? `, with at least ${uneven} more pending` : ''}`,
         requeueAfterMs: 1000,
       };
     if (uneven === 0 || rateIn(world) === 0) return undefined;
-    const why = `${uneven} partitions move to members that have fewer than others`;
+    const why = `rebalancing: reassigning ${uneven} partitions to brokers with fewer replicas`;
     const steps = [movePartitions(world, overview, brokersIn(world), why)];
     return { message: why, steps, requeueAfterMs: 1000 };
   },
 };
 
 /**
- * A limit of next to nothing would also hold back copies that have to catch up after a restart. So what is on its way stays where it
- * was, and begins again later.
+ * A near-zero throttle would also stall replicas that catch up after a restart. So a pause cancels running
+ * reassignments, and they start again later.
  */
 export const movesCancelled: Situation<World> = {
   reason: 'MovesCancelled',
   decide(world) {
     const { overview } = world;
-    // Without a limit they are somebody else's.
+    // An unthrottled reassignment was not started by Quorate.
     if (!overview || rateIn(world) > 0 || overview.rate === null || overview.partitions.moving === 0)
       return undefined;
-    const why = `spec.moveRate is 0, so ${overview.partitions.moving} partitions stay where they were`;
+    const why = `spec.moveRate is 0: cancelling the reassignment of ${overview.partitions.moving} partitions`;
     return { message: why, steps: [{ step: 'cancelMoves', why, args: overview.place }], requeueAfterMs: 200 };
   },
 };
@@ -110,11 +110,11 @@ export const movesPaused: Situation<World> = {
   reason: 'MovesPaused',
   decide: ({ overview }) =>
     overview?.uneven
-      ? paused(`${overview.uneven} partitions are to move to members that have fewer than others`)
+      ? paused(`${overview.uneven} partitions need reassignment to brokers with fewer replicas`)
       : undefined,
 };
 
-/** Partitions that get more writes than that never arrive, until a person allows them more. */
+/** If writes outpace the throttle, a reassignment finishes only after the user raises it. */
 export const rateChanged: Situation<World> = {
   reason: 'RateChanged',
   decide(world) {
@@ -126,18 +126,18 @@ export const rateChanged: Situation<World> = {
       overview.partitions.moving === 0
     )
       return undefined;
-    const why = `partitions move with ${spec.moveRate} a second at most from now on`;
+    const why = `setting the reassignment throttle to ${spec.moveRate} per second`;
     const args: Limit = { ...overview.place, bytesPerSecond: rateIn(world) };
     return { message: why, steps: [{ step: 'limit', why, args }], requeueAfterMs: 200 };
   },
 };
 
-/** Nothing moves any more, and a member that returns is to catch up as fast as it can. */
+/** A leftover throttle would slow down a returning broker. */
 export const throttleEnded: Situation<World> = {
   reason: 'ThrottleEnded',
   decide({ overview }) {
     if (!overview || overview.rate === null || overview.partitions.moving > 0) return undefined;
-    const why = 'partitions have moved, so nothing limits what copies send and receive';
+    const why = 'reassignment has finished: removing the replication throttle';
     const args: Place = overview.place;
     return { message: why, steps: [{ step: 'endThrottle', why, args }], requeueAfterMs: 200 };
   },

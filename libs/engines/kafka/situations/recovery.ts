@@ -5,9 +5,9 @@ import { wantedNames } from '../../../members/world.ts';
 import { whyNeeded } from '../facts.ts';
 import { foundersOf, hasData, isController, nameIn, numberIn, type World } from '../topology.ts';
 
-/** Members that are away, and those whose data is gone. */
+/** Recovery of unavailable and lost members. */
 
-/** It has its data. One that never ran has none yet, and joins the others. */
+/** Recreates missing pods on their PVCs. A member that never ran has no data yet, and joins the others. */
 export const returning: Situation<World> = {
   reason: 'Returning',
   decide(world) {
@@ -16,7 +16,7 @@ export const returning: Situation<World> = {
       (number) => !world.pods.some(({ name }) => name === nameIn(world, number)),
     );
     if (missing.length === 0) return undefined;
-    const why = 'its claim keeps its data, so it returns';
+    const why = 'recreating on the existing PVC';
     const othersOf = (number: number) =>
       numbers.filter((other) => other !== number && isController(world, other));
     return {
@@ -27,8 +27,8 @@ export const returning: Situation<World> = {
 };
 
 /**
- * A broker that reads its logs is not ready for long, and its controller votes meanwhile. So with a leader those are corrected that it
- * can spare, and without one those whose process does not run.
+ * A broker in log recovery stays unready for long while its controller still votes. So an unready member is corrected
+ * only if it is safe to restart, or its process is down.
  */
 export const correcting: Situation<World> = {
   reason: correctingDown.reason,
@@ -43,45 +43,45 @@ export const correcting: Situation<World> = {
   },
 };
 
-/** Nobody can change who votes any more. */
+/** Without a quorum, the voter set cannot be changed. */
 export const majorityLost: Situation<World> = {
   reason: 'MajorityLost',
   decide(world) {
     const { overview, notes } = world;
-    // Until it is noted who votes, those do that it began with.
+    // Until the voters are stored, they are the initial ones.
     const noted = notes?.voters?.map((name) => numberIn(world, { name }));
     const voters = noted ?? (notes ? foundersOf(notes) : []);
     const left = voters.filter((number) => hasData(world, number));
     if (overview || left.length * 2 > voters.length) return undefined;
     const names = left.map((number) => nameIn(world, number)).join(', ');
-    const evidence = `of ${voters.length} controllers that vote, ${left.length} still have their data${names && `: ${names}`}`;
+    const evidence = `${left.length} of ${voters.length} voting controllers still have their data${names && `: ${names}`}`;
     return {
       message: evidence,
       blocked: {
-        rule: 'no member begins where those that have the data are no majority: new ones would decide without it',
+        rule: 'no member is added unless a majority of voters has its data: new members could form a quorum without it',
         evidence,
         action:
-          'bring the volumes back; or restore a backup; or save what the members have, delete the resource and create it again',
+          "restore the volumes; or restore a backup; or save the members' data, then delete and recreate the resource",
       },
       requeueAfterMs: 10_000,
     };
   },
 };
 
-/** All members are here, so whoever had the latest of these partitions is gone with its disk. */
+/** All members are up, so the in-sync replicas of these partitions were lost with their disks. */
 export const partitionsLost: Situation<World> = {
   reason: 'PartitionsLost',
   decide({ overview }) {
     if (!overview || overview.partitions.leaderless === 0) return undefined;
     const { leaderless, firstLeaderless } = overview.partitions;
-    const evidence = `${leaderless} partitions have no leader, e.g. ${firstLeaderless}: whoever has all their messages is gone`;
+    const evidence = `${leaderless} partitions have no leader, e.g. ${firstLeaderless}: all their in-sync replicas are lost`;
     return {
       message: evidence,
       blocked: {
-        rule: 'a partition goes on without confirmed messages only when a person says so',
+        rule: 'an unclean leader election can lose acknowledged messages, so it is never automatic',
         evidence,
         action:
-          'let a copy that is left lead: kafka-leader-election.sh --election-type unclean; or delete the topics',
+          'elect a surviving replica: kafka-leader-election.sh --election-type unclean; or delete the topics',
       },
       requeueAfterMs: 10_000,
     };

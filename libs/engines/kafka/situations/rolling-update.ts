@@ -10,15 +10,15 @@ import type { RaiseFeatures, SetLeastInSync, Spared } from '../steps/index.ts';
 import { numberIn, numbersIn, type World } from '../topology.ts';
 import { whyStrange } from './users.ts';
 
-/** Members are brought to another version or to a changed spec, one after another; and much later to the features of that version. */
+/** Rolling updates for version and spec changes, and the delayed feature upgrade. */
 
-/** Each when all partitions can spare it; whoever leads the controllers, last. */
+/** Restarts a member only when no partition needs it. The active controller goes last. */
 export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
     const { overview } = world;
     if (!overview) return undefined;
-    // Whoever deletes a claim wants another disk. It goes with its pod, and others have what is on it.
+    // Deleting a PVC requests a new disk. Allow that if other brokers have its data.
     const isSpare = (claim: ClaimFact) => !overview.partitions.sole?.[numberIn(world, claim)];
     const claims = world.claims.map((claim) => (isSpare(claim) ? { ...claim, deleting: false } : claim));
     const decided = renewing.decide({ ...world, claims });
@@ -31,7 +31,7 @@ export const rolling: Situation<World> = {
     const why = whyNeeded(overview, number);
     if (why !== undefined)
       return {
-        message: `${restart.subject} is to restart, and cannot yet: ${why}`,
+        message: `${restart.subject} cannot restart yet: ${why}`,
         about: [restart.subject],
         requeueAfterMs: 1000,
       };
@@ -41,16 +41,16 @@ export const rolling: Situation<World> = {
   },
 };
 
-/** How long the features of the present version are still to wait, in milliseconds. */
+/** The time left until the feature upgrade. */
 const featuresInMs = ({ notes, spec, nowMs }: World): number =>
   (notes?.held?.sinceMs ?? nowMs) + (durationMs(String(spec.featuresAfter)) ?? 0) - nowMs;
 
 const haveNewFeatures = ({ overview }: World): boolean => Object.keys(overview?.held ?? {}).length > 0;
 
 const featuresLater = ({ template, spec }: World): string =>
-  `the features of ${template.version} are used after ${spec.featuresAfter}`;
+  `the features of ${template.version} will be enabled after ${spec.featuresAfter}`;
 
-/** What an older version could not read any more; and the next one is tried for a while again. */
+/** Stores the downgrade limit, and resets the trial period for the next upgrade. */
 export const featuresNoted: Situation<World> = {
   reason: 'FeaturesNoted',
   decide(world) {
@@ -59,7 +59,7 @@ export const featuresNoted: Situation<World> = {
     if (!overview || !notes || haveNewFeatures(world) || (notes.features === features && !notes.held))
       return undefined;
     const { held: _, ...others } = notes;
-    const why = `the features of ${features} are in use, so no older version can take over`;
+    const why = `the features of ${features} are enabled, so a downgrade is not possible`;
     return { message: why, steps: [recordNotes(world, { ...others, features }, why)], requeueAfterMs: 100 };
   },
 };
@@ -68,29 +68,29 @@ export const versionRefused: Situation<World> = {
   reason: 'VersionRefused',
   decide({ askedVersion, wantedVersion, notes, template }) {
     if (askedVersion === wantedVersion) return undefined;
-    const evidence = `the features of ${notes?.features} are in use, and ${askedVersion} does not know them`;
+    const evidence = `the features of ${notes?.features} are enabled, and ${askedVersion} does not support them`;
     const blocked: Blocked = {
-      rule: 'a member never begins with data that it cannot read',
+      rule: 'a member is never started on data that it cannot read',
       evidence,
-      action: `set spec.version to ${template.version} or a newer one`,
+      action: `set spec.version to ${template.version} or later`,
     };
     return { message: evidence, blocked, requeueAfterMs: 10_000 };
   },
 };
 
-/** The cluster itself keeps it, once it has begun with it. Members have it in their settings, too, and that counts no more. */
+/** Once the dynamic cluster-wide value exists, it overrides the members' static config. */
 export const leastInSyncSet: Situation<World> = {
   reason: 'LeastInSyncSet',
   decide({ overview, spec }) {
     const copies = leastInSync(spec.config, spec.members);
     if (!overview || overview.leastInSync === null || overview.leastInSync === copies) return undefined;
-    const why = `partitions take writes while ${copies} copies are in sync, instead of ${overview.leastInSync}`;
+    const why = `changing min.insync.replicas from ${overview.leastInSync} to ${copies}`;
     const args: SetLeastInSync = { ...overview.place, copies };
     return { message: why, steps: [{ step: 'setLeastInSync', why, args }], requeueAfterMs: 200 };
   },
 };
 
-/** There is no way back from features that are used, so a new version is tried for a while without them. */
+/** A feature upgrade is irreversible, so a new version first runs without it for a trial period. */
 export const featuresRaised: Situation<World> = {
   reason: 'FeaturesRaised',
   decide(world) {
@@ -106,7 +106,7 @@ export const featuresRaised: Situation<World> = {
     const names = Object.entries(overview.held)
       .map(([name, [used, known]]) => `${name} ${used} to ${known}`)
       .sort();
-    const why = `all members run ${version} for ${spec.featuresAfter}, so its features are used: ${names.join(', ')}`;
+    const why = `all members have run ${version} for ${spec.featuresAfter}; upgrading features: ${names.join(', ')}`;
     const present = numbersIn(world);
     const gone = Array.from({ length: highestNumber(world) }, (_, index) => index + 1).filter(
       (number) => !present.includes(number),
@@ -116,24 +116,26 @@ export const featuresRaised: Situation<World> = {
   },
 };
 
-/** Without it, no member begins with a newer version. Nobody can have used an older one, so this waits for nothing. */
+/**
+ * Newer versions cannot start without it. The cluster cannot have run an older version, so no trial period is needed.
+ */
 export const metadataVersionMissing: Situation<World> = {
   reason: 'MetadataVersionMissing',
   decide({ overview }) {
     if (!overview || !lacksMetadataVersion(overview)) return undefined;
-    const why = `the controllers' log has no ${metadataVersion}, and a newer version of Kafka could not read it: it gets one`;
+    const why = `setting the missing ${metadataVersion}: newer Kafka versions cannot read the metadata log without it`;
     const args: RaiseFeatures = { ...overview.place, gone: [] };
     return { message: why, steps: [{ step: 'raiseFeatures', why, args }], requeueAfterMs: 500 };
   },
 };
 
-/** Members are ready before they have all that they missed. */
+/** Brokers become ready before they have caught up. */
 export const copiesBehind: Situation<World> = {
   reason: 'CopiesBehind',
   decide({ overview }) {
     const needed = Object.keys(overview?.partitions.needed ?? {}).length;
     if (needed === 0) return undefined;
-    const message = `some partitions have yet to get all messages: without each of ${needed} members, they would take none`;
+    const message = `some partitions are under-replicated: losing any of ${needed} brokers would block writes to them`;
     return { message, requeueAfterMs: 2000 };
   },
 };
@@ -141,7 +143,7 @@ export const copiesBehind: Situation<World> = {
 export const well: Situation<World> = {
   reason: 'Healthy',
   decide(world) {
-    const message = `all well: ${world.pods.length} members are ready`;
+    const message = `healthy: ${world.pods.length} members are ready`;
     if (!haveNewFeatures(world)) return { message };
     return { message: `${message}; ${featuresLater(world)}`, requeueAfterMs: featuresInMs(world) };
   },

@@ -19,11 +19,11 @@ import {
 } from '../topology.ts';
 import { emptying } from './reassignment.ts';
 
-/** Who is a member, and which controllers vote. One joins or leaves at a time. */
+/** Membership and voter changes, one at a time. */
 
 /**
- * More than five votes only make changes slower, and an even number survives no more losses than one vote less. But either of two
- * members may be lost for good, with what only a voter has.
+ * More than five voters only slow down changes, and an even number adds no fault tolerance. With two members both vote,
+ * because either could be lost with data that only a voter has.
  */
 export const votersFor = (members: number): number =>
   members < 3 ? members : Math.min(5, members - 1 + (members % 2));
@@ -44,30 +44,30 @@ export function changeVoter(
   return { step, subject: name, why, args };
 }
 
-/** What is decided next depends on what the leader says. */
+/** All later decisions need the active controller's view. */
 export const electing: Situation<World> = {
   reason: 'Electing',
   decide(world) {
     const { overview } = world;
     if (!overview)
-      return { message: 'waiting until a controller leads, and a broker answers', requeueAfterMs: 500 };
+      return { message: 'waiting for an active controller and a reachable broker', requeueAfterMs: 500 };
     const silent = brokersIn(world).filter((number) => !overview.brokers.includes(number));
     if (silent.length === 0) return undefined;
     const names = silent.map((number) => nameIn(world, number));
     return {
-      message: `waiting until the leader hears ${names.join(', ')}`,
+      message: `waiting for ${names.join(', ')} to register with the active controller`,
       about: names,
       requeueAfterMs: 500,
     };
   },
 };
 
-/** Without a majority nobody can say who votes, so it is noted while the leader can. */
+/** The voter set cannot be queried without a quorum, so it is stored in advance. */
 export const votersNoted = votersNotedBy<World>((world) =>
   world.overview?.voters.map(({ number }) => nameIn(world, number)).sort(),
 );
 
-/** Its data is gone, and it never comes back under its name. */
+/** A member that lost its data never returns under the same name. */
 export const voterGone: Situation<World> = {
   reason: 'VoterGone',
   decide(world) {
@@ -76,7 +76,7 @@ export const voterGone: Situation<World> = {
       .toSorted((a, b) => a.number - b.number)
       .find(({ number }) => !hasData(world, number));
     if (!overview || !gone) return undefined;
-    const why = `${nameIn(world, gone.number)}: its data is gone, so it votes no more`;
+    const why = `${nameIn(world, gone.number)}: its data is lost; removing it as a voter`;
     return {
       message: why,
       steps: [changeVoter(world, overview, 'removeVoter', gone, why)],
@@ -85,13 +85,12 @@ export const voterGone: Situation<World> = {
   },
 };
 
-/** How many there are of the group of this member, in words. */
 function countOf(world: World, group: string | undefined): string {
   const [count, wanted] =
     group === groups.controller
       ? [controllersIn(world).length, controllersWanted(world)]
       : [brokersIn(world).length, world.spec.members];
-  return `${count} ${group ?? 'member'}s, ${wanted} wanted`;
+  return `${count} ${group ?? 'member'}s, ${wanted} desired`;
 }
 
 export const growing: Situation<World> = {
@@ -109,14 +108,14 @@ export const growing: Situation<World> = {
   },
 };
 
-/** Controllers do not tell what has become of partitions. A new broker does. */
+/** Controllers do not report partition state, so a new broker is needed first. */
 export const brokersGone: Situation<World> = {
   reason: 'BrokersGone',
   decide: (world) =>
     world.spec.controllers && brokersIn(world).length === 0 ? growing.decide(world) : undefined,
 };
 
-/** A controller begins without a vote, and gets one when it has all that the leader has. */
+/** A controller joins as an observer, and becomes a voter once it has caught up. */
 export const voting: Situation<World> = {
   reason: 'Voting',
   decide(world) {
@@ -127,8 +126,12 @@ export const voting: Situation<World> = {
     const next = overview.observers
       .filter(({ number, isCurrent }) => isCurrent && numbers.includes(number))
       .sort((a, b) => a.number - b.number)[0];
-    if (!next) return { message: 'waiting until another controller can vote', requeueAfterMs: 500 };
-    const why = `${nameIn(world, next.number)}: it has caught up, so it votes`;
+    if (!next)
+      return {
+        message: 'waiting for another controller to catch up and become a voter',
+        requeueAfterMs: 500,
+      };
+    const why = `${nameIn(world, next.number)}: caught up; adding it as a voter`;
     return {
       message: why,
       steps: [changeVoter(world, overview, 'addVoter', next, why)],
@@ -137,7 +140,7 @@ export const voting: Situation<World> = {
   },
 };
 
-/** The last one gives its partitions to the others, then its vote up, and then it goes with its volume. */
+/** Drains the newest member, removes it as a voter, then deletes its pod and PVC. */
 export const leaving: Situation<World> = {
   reason: 'Leaving',
   decide(world) {
@@ -147,7 +150,7 @@ export const leaving: Situation<World> = {
     if (!overview || !pod || last === undefined) return undefined;
     const why = `${pod.name}: ${countOf(world, groupOf(world, last))}`;
     const others = brokersIn(world).filter((number) => number !== last);
-    // Nothing moves to one that leaves next.
+    // Do not move replicas to a broker that is removed next.
     const heirs = others.slice(0, Math.max(spec.members, overview.partitions.mostCopies));
     const emptied = brokersIn(world).includes(last) && emptying(world, overview, heirs, why);
     if (emptied) return emptied;
@@ -162,7 +165,7 @@ export const leaving: Situation<World> = {
   },
 };
 
-/** Fewer members need fewer votes. Who leads keeps its own. */
+/** Removes surplus voters, but never the active controller. */
 export const voteTaken: Situation<World> = {
   reason: 'VoteTaken',
   decide(world) {
@@ -175,7 +178,7 @@ export const voteTaken: Situation<World> = {
     };
     const voter = overview.voters.filter((each) => !leads(each)).sort((a, b) => b.number - a.number)[0];
     if (!voter) return undefined;
-    const why = `${nameIn(world, voter.number)}: votes no more, since ${wanted} members need ${votersFor(wanted)} votes`;
+    const why = `${nameIn(world, voter.number)}: removing it as a voter, because ${wanted} members need ${votersFor(wanted)} voters`;
     return {
       message: why,
       steps: [changeVoter(world, overview, 'removeVoter', voter, why)],
@@ -184,7 +187,7 @@ export const voteTaken: Situation<World> = {
   },
 };
 
-/** Where it has a vote or a copy of anything by then, it stays. */
+/** The steps recheck that it is not a voter and has no replicas. */
 function dismiss(world: World, { place }: Overview, pod: PodFact, why: string): Step[] {
   const number = numberIn(world, pod);
   const evidence: Spared = { spared: { ...place, number, forGood: true } };

@@ -7,8 +7,8 @@ import { nameIn, numbersIn, type World } from '../topology.ts';
 import { changeVoter } from './scaling.ts';
 
 /**
- * All members hear each other in either way by now, and are to come to each other in the other one. Before that, all must know where
- * each controller that votes listens for it. Kafka 4 tells them by itself; in Kafka 3.9 that may take very long.
+ * All members now have both listeners and are about to switch. First, every voter's new endpoint must be registered.
+ * Kafka 4 does that itself, but Kafka 3.9 can take very long.
  */
 export const listenersChanging: Situation<World> = {
   reason: 'ListenersChanging',
@@ -18,7 +18,7 @@ export const listenersChanging: Situation<World> = {
     const modes = modesOf(world);
     const isTime = isAsked ? modes.every((mode) => mode > 0) : modes.every((mode) => mode < onlyTls);
     if (!overview || !notes || !isTime || isAsked === (notes.tls !== undefined)) return undefined;
-    const how = isAsked ? 'with TLS' : 'without TLS';
+    const how = isAsked ? 'TLS' : 'plaintext';
     const present = numbersIn(world);
     const byNumber = (a: ControllerFact, b: ControllerFact) => a.number - b.number;
     const behind = [...overview.voters, ...overview.observers]
@@ -26,20 +26,20 @@ export const listenersChanging: Situation<World> = {
       .find(({ number, isCurrent }) => !isCurrent && present.includes(number));
     if (behind)
       return {
-        message: `the controller of ${nameIn(world, behind.number)} has yet to hear how the others listen`,
+        message: `waiting for the controller of ${nameIn(world, behind.number)} to learn the other controllers' listeners`,
         requeueAfterMs: 500,
       };
     const unknown = overview.voters
       .toSorted(byNumber)
       .find(({ number }) => !overview.listeners[number]?.includes(listenerFor(isAsked)));
     if (unknown) {
-      const why = `${nameIn(world, unknown.number)}: the others learn where it listens ${how}`;
+      const why = `${nameIn(world, unknown.number)}: registering its ${how} controller listener`;
       const steps = [changeVoter(world, overview, 'updateVoter', unknown, why)];
       return { message: why, steps, requeueAfterMs: 200 };
     }
     const { tls: _, ...others } = notes;
     const changed = isAsked ? { ...others, tls: ownCertificate(cluster.name) } : others;
-    const why = `members come to each other ${how} from now on: noted before the first does`;
+    const why = `switching connections between members to ${how}: updating the stored state first`;
     return { message: why, steps: [recordNotes(world, changed, why)], requeueAfterMs: 100 };
   },
 };

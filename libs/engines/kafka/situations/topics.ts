@@ -5,8 +5,8 @@ import { topicsChange } from '../topics.ts';
 import type { World } from '../topology.ts';
 
 /**
- * The notes say which settings came from the spec, before they are set. One that leaves the spec returns to its default, and is
- * forgotten then. What a person has set on a topic is never touched.
+ * Stores which config keys come from the spec before applying them. A key removed from the spec is reset to its default
+ * and forgotten. Manually set keys are never touched.
  */
 function settingsRemembered(world: World): Decided | undefined {
   const { overview, notes, spec, facts } = world;
@@ -26,9 +26,9 @@ function settingsRemembered(world: World): Decided | undefined {
   const why =
     left.length > 0
       ? left
-          .map(([topic, gone]) => `topic ${topic}: ${Object.keys(gone).join(', ')} return to the default`)
+          .map(([topic, gone]) => `topic ${topic}: resetting ${Object.keys(gone).join(', ')} to the default`)
           .join('; ')
-      : 'it is noted which settings of topics come from the spec';
+      : 'recording which topic settings come from the spec';
   const args: ChangeTopics = { ...overview.place, created: [], grown: {}, configs: Object.fromEntries(left) };
   const next = Object.keys(wanted).length > 0 ? { ...rest, topicSettings: wanted } : rest;
   const steps = [
@@ -38,7 +38,6 @@ function settingsRemembered(world: World): Decided | undefined {
   return { message: why, steps, requeueAfterMs: 100 };
 }
 
-/** Topics of the spec that are missing, or are not as it has them. */
 export const topicsChanged: Situation<World> = {
   reason: 'TopicsChanged',
   decide(world) {
@@ -58,5 +57,5 @@ export const topicsChanged: Situation<World> = {
   },
 };
 
-/** The topics have their settings already, as after an upgrade of Quorate. Only the note is missing. */
+/** The topics already match the spec and only the stored state is missing, e.g. after a Quorate upgrade. */
 export const settingsNoted: Situation<World> = { reason: 'Healthy', decide: settingsRemembered };

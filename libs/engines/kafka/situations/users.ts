@@ -8,20 +8,20 @@ import type { World } from '../topology.ts';
 import { app, certificateUser, rightsChange } from '../users.ts';
 import { takenBy } from '../users-migration.ts';
 
-/** Users are in Kafka itself, which tells of them as soon as the member that leads asks for passwords. */
+/** Users are stored in Kafka, and can be read once the leading member has authentication enabled. */
 
 const saidIn = ({ facts: { access } }: World) => (access?.ok ? access.value : undefined);
 
-/** Members that ask who somebody is know each other by the subject of their certificate. */
+/** With authorization on, members identify each other by certificate subject. */
 export function whyStrange(world: World): Decided | undefined {
   const files = ownCertificate(world.cluster.name);
   const subject = certificateIn(world, files)?.subject;
   if (subject === undefined || !takenBy(world.template)) return undefined;
   const evidence = `the subject of certificate ${files.secret} is "${subject}"`;
   const blocked: Blocked = {
-    rule: 'with users, no member begins that the others would refuse',
+    rule: 'with spec.users, a member is not started with a certificate that its peers would reject',
     evidence,
-    action: `have the issuer make it "${certificateUser(files)}" and nothing else; or, if you have only just added spec.users, remove it`,
+    action: `configure the issuer to use exactly the subject "${certificateUser(files)}"; or, if you have just added spec.users, remove it`,
   };
   return { message: evidence, blocked, requeueAfterMs: 10_000 };
 }
@@ -38,7 +38,7 @@ export const passwordSet: Situation<World> = {
     const said = saidIn(world);
     const version = facts.password?.ok ? facts.password.value?.version : undefined;
     if (!overview || !said || version === undefined || said.app === version) return undefined;
-    const why = `clients come as "${app}", with the password of now`;
+    const why = `setting the current password for user "${app}"`;
     const args: SetPassword = { ...overview.place, version };
     return { message: why, steps: [{ step: 'setPassword', why, args }], requeueAfterMs: 200 };
   },
@@ -49,12 +49,12 @@ export const usersChanged = accessChanged<World>((world) => {
   return said && world.overview && { name: 'users', access: said.access, place: world.overview.place };
 });
 
-/** All members run as they are to, so the one that leads should tell. No event says when it does. */
+/** All members are up to date, so the query should work. Poll, because no event signals when it does. */
 export const usersUnread: Situation<World> = {
   reason: 'UsersUnread',
   decide({ spec, facts: { access } }) {
     if (!spec.users || !access || access.ok) return undefined;
-    const message = `Kafka does not tell which users it has, so nothing is changed about them: ${access.error}`;
+    const message = `cannot read the users from Kafka, so they are left unchanged: ${access.error}`;
     return { message, requeueAfterMs: 2000 };
   },
 };
@@ -67,7 +67,7 @@ export const rightsChanged: Situation<World> = {
     const change = said && rightsChange(spec.users ?? [], said);
     if (!overview || !change) return undefined;
     const names = [...change.given, ...change.taken].map((right) => right.replace(/ .*/, ''));
-    const why = `what ${[...new Set(names)].sort().join(', ')} may do is as the spec has it`;
+    const why = `updating the ACLs of ${[...new Set(names)].sort().join(', ')} to match the spec`;
     const args: ChangeRights = { ...overview.place, ...change };
     return { message: why, steps: [{ step: 'changeRights', why, args }], requeueAfterMs: 200 };
   },

@@ -13,16 +13,15 @@ import type { TopicsChange } from '../topics.ts';
 import type { Place } from '../topology.ts';
 import { app, type RightsChange } from '../users.ts';
 
-/** Steps that all members take part in. Each asks the leader again before it changes anything. */
+/** Cluster-wide steps. Each queries the active controller again before acting. */
 
 export interface ChangeVoter extends Place {
   voter: Voter;
-  /** Where the others find it. */
   listeners: Listener[];
 }
 
 export interface MovePartitions extends Place {
-  /** The numbers of the members that are to have all partitions. */
+  /** The IDs of the brokers that should hold all replicas. */
   members: number[];
   bytesPerSecond: number;
 }
@@ -47,7 +46,7 @@ export interface SetPassword extends Place {
 
 export type ChangeRights = Place & RightsChange;
 
-/** What the leader must confirm right before a member is taken away: that it is not needed for a moment, or for good. */
+/** Checked right before a member is stopped: it is safe to restart or, with `forGood`, to remove. */
 export interface Spared {
   spared?: Place & { number: number; forGood: boolean };
 }
@@ -56,7 +55,7 @@ const done: StepOutcome = { outcome: 'done' };
 const nothing = (detail: string): StepOutcome => ({ outcome: 'nothing', detail });
 const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
 
-/** How long all of a step may take, in milliseconds. */
+/** For a whole step. */
 const timeoutMs = 15_000;
 
 export function kafkaSteps(
@@ -76,10 +75,10 @@ export function kafkaSteps(
     const broker = place.broker ? connect(place.broker.ip, patience) : leader;
     const said = await leader.look();
     const { quorum } = said;
-    if (!quorum) return moved('another controller leads by now');
+    if (!quorum) return moved('the active controller has changed');
     const { ofBrokers } = place.broker ? await broker.look() : said;
     if (!ofBrokers || (place.broker && !isCurrent(quorum, place.broker.number)))
-      return moved('the broker cannot tell of partitions any more');
+      return moved('the broker no longer has current partition metadata');
     return run({ leader, broker }, { ...quorum, ...ofBrokers });
   }
 
@@ -97,7 +96,7 @@ export function kafkaSteps(
 
   const shared = sharedSteps(kafkaRules);
   return {
-    /** What a running member takes is for its next start alone. */
+    /** Config changes take effect only at the next start. */
     takeConfig: takeConfig(async () => undefined),
     ...Object.fromEntries(
       ['setImage', 'deletePod', 'deleteClaim'].map((name) => [name, ofSpared(shared[name])]),
@@ -105,7 +104,7 @@ export function kafkaSteps(
 
     addVoter: ({ voter, listeners, ...place }: ChangeVoter, context) =>
       asLeader(place, context, async ({ leader }, { voters }) => {
-        if (voters.some(({ number }) => number === voter.number)) return nothing('it votes already');
+        if (voters.some(({ number }) => number === voter.number)) return nothing('already a voter');
         await leader.addVoter(voter, listeners);
         return done;
       }),
@@ -118,7 +117,7 @@ export function kafkaSteps(
 
     removeVoter: ({ voter, ...place }: ChangeVoter, context) =>
       asLeader(place, context, async ({ leader }, { voters }) => {
-        if (!voters.some(({ directory }) => directory === voter.directory)) return nothing('it has no vote');
+        if (!voters.some(({ directory }) => directory === voter.directory)) return nothing('not a voter');
         await leader.removeVoter(voter);
         return done;
       }),
@@ -126,21 +125,21 @@ export function kafkaSteps(
     movePartitions: ({ members, bytesPerSecond, ...place }: MovePartitions, context) =>
       asLeader(place, context, async ({ broker }, { zones }) => {
         const moves = nextMoves(await broker.partitions(), members, zones);
-        if (moves.length === 0) return nothing('all are where they are to be');
+        if (moves.length === 0) return nothing('no partition needs reassignment');
         await broker.move(moves, bytesPerSecond);
         return { outcome: 'done', detail: `${moves.length} partitions` };
       }),
 
     cancelMoves: (place: Place, context) =>
       asLeader(place, context, async ({ broker }, { partitions }) => {
-        if (partitions.moving === 0) return nothing('nothing moves any more');
+        if (partitions.moving === 0) return nothing('no reassignment is in progress');
         await broker.cancelMoves();
         return done;
       }),
 
     limit: ({ bytesPerSecond, ...place }: Limit, context) =>
       asLeader(place, context, async ({ broker }, { rate }) => {
-        if (rate === null) return moved('nothing moves any more');
+        if (rate === null) return moved('no reassignment is in progress');
         await broker.limit(bytesPerSecond);
         return done;
       }),
@@ -196,7 +195,7 @@ async function whyKept(
   { voters }: OverviewFact,
   number: number,
 ): Promise<string | undefined> {
-  if (voters.some((voter) => voter.number === number)) return 'it votes';
+  if (voters.some((voter) => voter.number === number)) return 'the member is a voter';
   const has = (await broker.partitions()).filter(({ copies }) => copies.includes(number));
-  return has.length > 0 ? `it has copies of ${has.length} partitions` : undefined;
+  return has.length > 0 ? `the member has replicas of ${has.length} partitions` : undefined;
 }
