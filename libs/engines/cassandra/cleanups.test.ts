@@ -11,7 +11,7 @@ import { cassandraSpec } from './resource.ts';
 import { cassandraLikeness } from './simulator/simulator.ts';
 import type { Command } from './steps/index.ts';
 
-/** `instead`: what members say in place of the truth. */
+/** `instead` overrides the member status. */
 async function begin() {
   const likeness = cassandraLikeness(() => node.disks());
   const node = simulatedNode('cassandra', likeness);
@@ -34,14 +34,14 @@ async function begin() {
       }
       return isSo(plan);
     });
-  const settle = () => until('all is well', ({ reason }) => reason === 'Healthy');
+  const settle = () => until('the cluster is healthy', ({ reason }) => reason === 'Healthy');
   await settle();
   return { ...story, until, settle, told, instead };
 }
 
 const waitsForCleanup = ({ reason, steps }: Plan) => reason === 'CleaningUp' && steps.length === 0;
 
-test('nobody cleans up while all have all data; after two have joined, each older member does it once', async () => {
+test('no cleanup runs while every member has all data; after two joins, each older member runs one', async () => {
   const { edit, settle, told } = await begin();
   assert.deepEqual(told, []);
   edit({ members: 5 });
@@ -49,20 +49,20 @@ test('nobody cleans up while all have all data; after two have joined, each olde
   assert.deepEqual(told, ['cleanup 1', 'cleanup 2', 'cleanup 3', 'cleanup 4']);
 });
 
-test('a cleanup that lasts tells how far it is, outlives its pod, and holds up who is to leave but no repair', async () => {
+test('a long cleanup reports progress, survives pod loss, and delays decommissioning but not repairs', async () => {
   const { edit, until, settle, skip, told, instead, node, pods } = await begin();
   Object.assign(instead, { cleanedAfter: 3, cleaning: { table: 'shop.orders', percent: 40 } });
   edit({ members: 4 });
-  const { status } = await until('it is at it', waitsForCleanup);
+  const { status } = await until('the cleanup is running', waitsForCleanup);
   assert.equal(
     status?.conditions.find(({ type }) => type === 'Scaling')?.message,
-    'example-1: drops what it gave away, member 1 of 3; 40% of a file of shop.orders',
+    'example-1: running nodetool cleanup, member 1 of 3; 40% of an SSTable of shop.orders',
   );
   edit({ members: 3 });
   node.kube.remove(resourceTypes.pod, pods()[0] ?? assert.fail());
-  await until('it is told again', () => told.length === 2);
+  await until('the command is reissued', () => told.length === 2);
   skip(2 * 24 * 3_600_000);
-  await until('it is repaired, and goes on', () => told.length === 4);
+  await until('the repair finishes and the cleanup resumes', () => told.length === 4);
   delete instead.cleanedAfter;
   await settle();
   assert.equal(

@@ -1,6 +1,5 @@
 import { entry, errorsOf } from '../../errors/catalogue.ts';
 
-/** The errors of Cassandra's servers. */
 export const { make: cassandraError, is: isCassandraError } = errorsOf({
   CASSANDRA_UNREACHABLE: entry(
     true,

@@ -6,12 +6,12 @@ export const example: Example = {
   servers,
   tries: [
     [
-      'Look at it; describe says what was done and why:',
+      'Inspect the cluster; describe shows what Quorate did and why:',
       'kubectl get cassandras,pods && kubectl describe cassandra example-cassandra',
     ],
     ['See the ring:', 'kubectl exec example-cassandra-1 -- nodetool status'],
     [
-      'Grow it to four members; the new one gets its share of the data:',
+      'Scale out to four members; the new one streams its share of the data:',
       'kubectl scale cassandra example-cassandra --replicas=4',
     ],
     [

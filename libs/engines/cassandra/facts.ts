@@ -1,40 +1,37 @@
 import type { Answer } from '../../reconciler/contract.ts';
 
-/** What a member of Cassandra says, as a fact. What changes while nothing happens is left out. */
+/** Facts reported by a Cassandra member. Values that change in a steady state are omitted. */
 
 export type CassandraSaid = Answer<MemberFact>;
 
 export interface MemberFact {
-  /** Of its place in the ring: Cassandra's `host_id`. */
+  /** The `host_id`. */
   id: string;
   version: string;
-  /** The others that it knows to have a place in the ring: their ids, and where they were last. */
+  /** The last known address of each peer in the ring, by host ID. */
   peers: Record<string, string>;
-  /** The rack of each of them, by its id. */
+  /** By host ID. */
   racks: Record<string, string>;
-  /** By the name of each user, which password it was told last; absent while anybody can come as Cassandra's first user. */
+  /** The password version of each user. Absent while the default superuser is enabled. */
   users?: Record<string, string>;
-  /**
-   * When it last began to repair each keyspace that has copies, of those times that its process has ended well, in milliseconds since
-   * 1970; 0 where there is none.
-   */
+  /** Per replicated keyspace: when this process's last successful repair started, in Unix milliseconds, or 0. */
   repaired?: Record<string, number>;
-  /** The keyspace of users that has the most copies, and how many. */
+  /** The user keyspace with the highest replication factor. */
   mostCopied?: { keyspace: string; copies: number };
-  /** How many copies the keyspace of users has that has the fewest. */
+  /** The lowest replication factor of any user keyspace. */
   fewestCopies?: number;
-  /** What it sends because the ring changes, and the last that it has sent. */
+  /** Active streams for ring changes, plus the most recent one. */
   streams?: Stream[];
-  /** The keyspace of users that it repairs now. */
+  /** The user keyspace being repaired. */
   repairing?: { keyspace: string; percent: number };
-  /** The file that it cleans up now. */
+  /** The SSTable being cleaned up. */
   cleaning?: { table: string; percent: number };
-  /** The number of the member after whose joining its process has cleaned up. */
+  /** This process has finished the cleanup for the join of this member number. */
   cleanedAfter?: number;
 }
 
 export interface Stream {
-  /** The same at all members that take part. */
+  /** The same on all participating members. */
   id: string;
   sentBytes: number;
   bytes: number;

@@ -17,7 +17,7 @@ import { modeIn } from './tls.ts';
 
 const racks = ['a', 'b', 'c'].map((name) => ({ name, nodeSelector: { zone: name } }));
 
-test('whatever happens, no confirmed write is lost, and the ring has the members that are asked for', () =>
+test('under random faults, no acknowledged write is lost and the ring converges to the spec', () =>
   tellStories(
     {
       file: 'libs/engines/cassandra/histories.test.ts',
@@ -50,7 +50,7 @@ test('whatever happens, no confirmed write is lost, and the ring has the members
           node,
           spec,
           violations: () => likeness.violations,
-          // The last round of either way waits until applications have read of it.
+          // In both directions, the last restart waits for applications to read the new connection details.
           isAtGoal: (wanted, { reason }) =>
             isRunning(wanted) &&
             (reason === announced.reason || speaksTls(wanted)) &&
@@ -64,7 +64,7 @@ test('whatever happens, no confirmed write is lost, and the ring has the members
     60,
   ));
 
-/** Without its labels, nobody finds a volume of a deleted cluster. */
+/** A deleted cluster's volume can be found only by its labels. */
 function findable({ kube, disks }: SimulatedNode): Map<string, Disk> {
   const [resource] = kube.kept(resourceTypeOf(cassandraRules.resource));
   const hidden = kube

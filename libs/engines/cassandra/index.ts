@@ -8,7 +8,6 @@ import { cassandraRules } from './rules.ts';
 import { cassandraLikeness } from './simulator/simulator.ts';
 import { cassandraSteps } from './steps/index.ts';
 
-/** Cassandra. runbook.ts says how it is operated. */
 export const engine = defineEngine({
   planner,
   rules: cassandraRules,

@@ -12,7 +12,7 @@ import { engine as cassandra } from './index.ts';
 import { cassandraResource, cassandraSpec } from './resource.ts';
 import { cassandraLikeness } from './simulator/simulator.ts';
 
-/** A cluster that begins with a backup, until its pod is at work that brings that in. */
+/** Starts a restore, and runs until the restore pod is working. */
 async function begin() {
   const likeness = cassandraLikeness(() => node.disks());
   const node = simulatedNode('cassandra', likeness);
@@ -41,12 +41,12 @@ async function begin() {
     const containerStatuses = [{ name: 'backup', state: { terminated } }];
     Object.assign(loader()?.['status'] ?? assert.fail(), { phase: 'Succeeded', containerStatuses });
   }
-  const loads = () => story.until('the backup is brought in', isLoading);
+  const loads = () => story.until('the restore is running', isLoading);
   await loads();
   return { ...story, kube, likeness, annotations, loader, isOpen, loads, finish };
 }
 
-test('all members join before the backup is brought in, and clients come only after that', async () => {
+test('all members join before the restore, and clients are admitted only after it', async () => {
   const { likeness, finish, settle, isOpen, loader } = await begin();
   assert.ok(likeness.isWhole(['example-1', 'example-2', 'example-3']));
   finish();
@@ -54,7 +54,7 @@ test('all members join before the backup is brought in, and clients come only af
   assert.deepEqual([isOpen(), loader()], [true, undefined]);
 });
 
-test('no look takes the place of a pass meanwhile: it would not ask how far the backup is', async () => {
+test('no health poll replaces a reconcile during a restore, because it would not check progress', async () => {
   const { engine, kube, finish, settle } = await begin();
   const { signal } = new AbortController();
   const key = { engine: engine.name, namespace: 'default', name: 'example' };
@@ -68,7 +68,7 @@ test('no look takes the place of a pass meanwhile: it would not ask how far the 
   assert.equal(await isAtRest(), true);
 });
 
-test('it is brought in again if a member loses its volume before clients may come', async () => {
+test('the restore is repeated if a member loses its volume before clients are admitted', async () => {
   const { kube, pods, finish, loads, loader } = await begin();
   const before = loader()?.metadata.name;
   finish();
@@ -81,19 +81,19 @@ test('it is brought in again if a member loses its volume before clients may com
   assert.notEqual(loader()?.metadata.name, before);
 });
 
-test('notes that were saved meanwhile and are applied later neither shut clients out nor bring the backup in again', async () => {
+test('reapplying state saved during a restore neither locks clients out nor repeats the restore', async () => {
   const { annotations, finish, settle, until, isOpen } = await begin();
   const saved = annotations()[notesAnnotation] ?? '';
   finish();
   await settle();
   annotations()[notesAnnotation] = saved;
-  await until('all is well', ({ reason }) => {
+  await until('the cluster is healthy', ({ reason }) => {
     assert.ok(isOpen() && reason !== 'Loading', reason);
     return reason === 'Healthy';
   });
 });
 
-test('clients do not come to a part of the backup if somebody takes away which backup it is', async () => {
+test('clients never see a partial restore if the backup reference is removed', async () => {
   const { annotations, pass, isOpen } = await begin();
   delete annotations()[originAnnotation];
   assert.equal((await pass()).reason, 'OriginDamaged');

@@ -7,11 +7,11 @@ export const downloads: Downloads = {
   lists: Object.fromEntries(
     ['4.1.10', '5.0.9'].map((version) => [version, join(folder, `${version}.sha256`)]),
   ),
-  // As in its own image.
+  // The layout of the official image.
   folders: () => ({
     '/opt/cassandra/lib': '.',
     '/opt/cassandra/bin': join(folder, 'bin'),
-    // There kubectl exec looks, too.
+    // On the PATH of kubectl exec.
     '/usr/local/bin': join(folder, 'bin'),
     '/etc/cassandra': join(folder, 'conf'),
   }),

@@ -3,7 +3,7 @@ import { type Survives, servingWithout } from '../../members/nodes/survival.ts';
 import { wantedNames } from '../../members/world.ts';
 import type { World } from './topology.ts';
 
-/** What Cassandra needs when a node is lost, for clients that write with QUORUM. Pure. */
+/** Handles the loss of a Kubernetes node, assuming that clients write at QUORUM. */
 
 /** The lowest replication factor of the users' keyspaces; infinite without any. */
 const fewestCopies = ({ ring }: World): number =>
@@ -29,7 +29,7 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
     servingWithout(world, [name]).length < others.length ||
     world.ring.lost.length > 0
   )
-    return 'not all other members serve';
+    return 'not all other members are available';
   const { places = {} } = world.notes ?? {};
   if (others.some((other) => !places[other] || places[other].replaces))
     return 'another member is still joining';

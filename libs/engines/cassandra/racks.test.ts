@@ -29,7 +29,7 @@ async function begun(members: number) {
   return { ...story, zones, likeness };
 }
 
-test('members are dealt out over the racks, and the successor of a lost one is in its rack also while the ring grows', async () => {
+test('members are spread over racks, and a replacement stays in its rack even during scale-out', async () => {
   const { node, pods, edit, settle, zones, likeness } = await begun(3);
   assert.equal(zones(), '1a 2b 3c');
   for (const { metadata } of [...pods(), ...node.kube.kept(resourceTypes.claim)])
@@ -40,7 +40,7 @@ test('members are dealt out over the racks, and the successor of a lost one is i
   assert.deepEqual(likeness.violations, []);
 });
 
-test('another rack gets its member before one of the others leaves', async () => {
+test('a new rack gets its member before another member is decommissioned', async () => {
   const { edit, until, settle, zones } = await begun(4);
   edit({ racks: racksOf('abcd') });
   await until('it has joined', () => zones() === '1a 2b 3c 4a 5d');
@@ -48,12 +48,15 @@ test('another rack gets its member before one of the others leaves', async () =>
   assert.equal(zones(), '1a 2b 3c 5d');
 });
 
-test('a rack that has members cannot be taken away, and two racks are refused', async () => {
+test('rejects removing a rack that has members, and a spec with two racks', async () => {
   const { edit, pass } = await begun(3);
   edit({ racks: racksOf('abd') });
   assert.equal(
     (await pass()).blocked?.evidence,
     'example-3 was made for "c", and spec.racks has that no more',
   );
-  assert.match(cassandraSpec.safeParse({ racks: racksOf('ab') }).error?.message ?? '', /three at least/);
+  assert.match(
+    cassandraSpec.safeParse({ racks: racksOf('ab') }).error?.message ?? '',
+    /at least three racks/,
+  );
 });

@@ -29,7 +29,7 @@ async function begin(spec: object, more: Partial<MemberFact> = {}) {
   return { story, likeness };
 }
 
-test('each member is repaired in its turn within a week, and none while another one is away', async () => {
+test('each member is repaired within a week, and none while another is down', async () => {
   const { story, likeness } = await begin({ members: 3 });
   const turns: string[] = [];
   for (let turn = 0; turn < 6; turn++) {
@@ -43,7 +43,10 @@ test('each member is repaired in its turn within a week, and none while another 
       assert.equal((await story.pass()).reason, 'Returning');
     }
     const told = repairedIn(
-      await story.until('one is at it', ({ reason, steps }) => reason === 'Repairing' && !steps.length),
+      await story.until(
+        'a repair is running',
+        ({ reason, steps }) => reason === 'Repairing' && !steps.length,
+      ),
     );
     assert.equal(told?.reason, 'Repairing');
     turns.push(told.message.split(':')[0] ?? '');
@@ -53,15 +56,15 @@ test('each member is repaired in its turn within a week, and none while another 
   assert.deepEqual(likeness.violations, []);
 });
 
-test('a member that gets another pod meanwhile begins again, and a person can see to repairs instead', async () => {
+test('a repair restarts in a recreated pod, and scheduled repairs can be disabled', async () => {
   const { story } = await begin({ members: 2 });
   const isAtIt = () => story.pods().some(({ metadata }) => metadata.annotations?.['quorate.io/command']);
   story.skip(4 * dayMs);
-  await story.until('one is told to', isAtIt);
+  await story.until('the repair command is issued', isAtIt);
   const [first] = story.pods();
   if (first) story.node.kube.remove(resourceTypes.pod, first);
   assert.equal(isAtIt(), false);
-  await story.until('it is told again', isAtIt);
+  await story.until('the command is reissued', isAtIt);
   await story.settle();
   story.edit({ repairEvery: 0 });
   story.skip(30 * dayMs);
@@ -70,46 +73,46 @@ test('a member that gets another pod meanwhile begins again, and a person can se
   assert.equal(repairedIn(plan)?.reason, 'NotScheduled');
 });
 
-test('a keyspace that comes while a member is repaired is repaired, too', async () => {
+test('a keyspace created during a repair is repaired too', async () => {
   const { story, likeness } = await begin({ members: 3 });
   story.skip(3 * dayMs);
-  await story.until('one is at it', ({ reason, steps }) => reason === 'Repairing' && !steps.length);
+  await story.until('a repair is running', ({ reason, steps }) => reason === 'Repairing' && !steps.length);
   likeness.keyspaces.push('later');
   await story.until('it is half done', (plan) => /1 of 2/.test(repairedIn(plan)?.message ?? ''));
   assert.equal(repairedIn(await story.settle())?.status, 'True');
 });
 
-test('a member that is not done in its turn holds up no other, and is told of until it is', async () => {
+test('a repair that overruns its window delays no other, and is reported until it completes', async () => {
   const { story } = await begin({ members: 2 });
   const isAtIt = (name: string) => (plan: Plan) =>
     plan.reason === 'Repairing' && !plan.steps.length && plan.message.startsWith(name);
   story.skip(4 * dayMs);
-  await story.until('the first is at it', isAtIt('example-1'));
+  await story.until('the first member is repairing', isAtIt('example-1'));
   story.skip(4 * dayMs);
-  await story.until('the second is at it', isAtIt('example-2'));
+  await story.until('the second member is repairing', isAtIt('example-2'));
   const late = repairedIn(await story.settle());
   assert.deepEqual([late?.status, late?.reason], ['False', 'Late']);
   assert.match(late?.message ?? '', /example-1$/);
   story.skip(4 * dayMs);
-  await story.until('it has another turn', isAtIt('example-1'));
+  await story.until('the member gets another window', isAtIt('example-1'));
   assert.equal(repairedIn(await story.settle())?.status, 'True');
 });
 
-test('members are repaired while one of them cannot leave', async () => {
+test('repairs continue while a decommission is blocked', async () => {
   const { story } = await begin({ members: 3 }, { mostCopied: { keyspace: 'data', copies: 3 } });
   story.edit({ members: 2 });
-  const { blocked } = await story.until('it says why', ({ reason }) => reason === 'Leaving');
-  assert.match(blocked?.evidence ?? '', /3 copies/);
+  const { blocked } = await story.until('the plan is blocked', ({ reason }) => reason === 'Leaving');
+  assert.match(blocked?.evidence ?? '', /replication factor 3/);
   story.skip(3 * dayMs);
   const plan = await story.until('one is repaired', (each) => repairedIn(each)?.reason === 'InTurn');
   assert.equal(plan.reason, 'Leaving');
   assert.match(repairedIn(plan)?.message ?? '', /example-1/);
 });
 
-test('a repair out of turn, as that of a successor, tells how far it is', async () => {
+test('an unscheduled repair, such as that of a replacement, reports its progress', async () => {
   const repairing = { keyspace: 'shop', percent: 40 };
   const { story } = await begin({ members: 1, repairEvery: 0 }, { repairing });
   const plan = await story.pass();
   assert.equal(repairedIn(plan)?.message, 'example-1: 40% of keyspace shop');
-  assert.ok(plan.requeueAfterMs, 'no event tells of its end');
+  assert.ok(plan.requeueAfterMs, 'no event signals its end');
 });

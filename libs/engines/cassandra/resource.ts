@@ -12,7 +12,7 @@ import { checkSettings } from './config.ts';
 
 export const mostMembers = 50;
 
-/** Applications come as this user. It may make keyspaces, owns those, and can let others use them. */
+/** The application user. It can create keyspaces, owns them, and can grant access to them. */
 export const app = 'app';
 
 const rack = z.object({
@@ -30,9 +30,9 @@ const rack = z.object({
 
 const racks = z
   .array(rack)
-  // Cassandra finds no place in the ring for the third member of two racks.
-  .min(3, 'three at least: one for each copy of the data')
-  .refine((all) => new Set(all.map(({ name }) => name)).size === all.length, 'each has a name of its own')
+  // With two racks, token allocation fails for the third member.
+  .min(3, 'must list at least three racks, one per replica')
+  .refine((all) => new Set(all.map(({ name }) => name)).size === all.length, 'rack names must be unique')
   .describe(
     'Racks to distribute the members over. Replicas of a row are placed in different racks. Racks can only be ' +
       'enabled when the cluster is created. More can be added later.',

@@ -9,13 +9,12 @@ import { begin, dataFolder, ports, tlsFolder } from './pod/start.ts';
 import { app, type CassandraSpec, cassandraResource, mostMembers } from './resource.ts';
 import { cassandraState, type Notes } from './state.ts';
 
-/** The numbers of the members that it is to find. Where its own is among them, it begins the cluster. */
+/** The numbers of its seed members. If they include its own, it bootstraps the cluster. */
 export type Start =
   | number[]
-  /** Where whoever had its place was last, unless it has joined already; empty where it gets a new one. */
+  /** `replaces`: the address of the dead node to replace. Empty if there is none, or once it has joined. */
   | { peers: number[]; replaces: string };
 
-/** What has to be known of Cassandra to make its members. */
 export const cassandraRules: Rules<CassandraSpec, CassandraSaid, Start> = {
   name: 'cassandra',
   resource: cassandraResource,
@@ -28,13 +27,13 @@ export const cassandraRules: Rules<CassandraSpec, CassandraSaid, Start> = {
   template,
   process,
   serves: (said) => said.ok,
-  // Each part of the data has copies at some members, and goes on while most of these are there.
+  // Each token range stays available while a majority of its replicas is up.
   needed: (members) => Math.max(1, members - 1),
-  // Another password is told to the database.
+  // A password change is applied through CQL.
   takes: (text, before) => withoutPassword(text) === withoutPassword(before),
 };
 
-/** So many others are enough to find all. */
+/** Enough to discover the whole ring. */
 const mostSeeds = 3;
 
 function template(spec: CassandraSpec): Template {
@@ -59,7 +58,7 @@ function template(spec: CassandraSpec): Template {
   };
 }
 
-/** Members are dealt out over the racks in turn, so that none has much more than another while they join. */
+/** Assigns members to racks round-robin, so that racks stay balanced while members join. */
 function groupsOf({ racks, members, pod = {} }: CassandraSpec): Groups | undefined {
   if (!racks) return undefined;
   const own = racks.map(({ name, nodeSelector }) => [
@@ -83,7 +82,7 @@ function process({
     command: [
       ...['bash', '-c', begin, 'cassandra'],
       others.map((other) => memberHost(cluster, other)).join(' '),
-      // What is no flag, Kubernetes reads anew for each start. Rings of the same name would take each other's members in.
+      // Kubernetes expands the variable on every start. Rings with the same name would accept each other's members.
       ...['$(FIRST_START)', replaces, `${cluster.namespace}/${cluster.name}`, rack, agent],
     ],
     firstStart: peers.includes(number) ? 'begins' : '',
@@ -97,9 +96,9 @@ function process({
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     takesCommands: true,
-    // It listens when it has joined.
+    // The client port opens once the member has joined.
     readinessProbe: { tcpSocket: client, periodSeconds: 2, timeoutSeconds: 3 },
-    // However long it takes to get its share of the data.
+    // Effectively no time limit for bootstrap streaming.
     startupProbe: {
       tcpSocket: client,
       periodSeconds: 1,
@@ -107,7 +106,7 @@ function process({
       failureThreshold: 1_000_000,
     },
     livenessProbe: { tcpSocket: client, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
-    // It writes what it has in memory before it ends.
+    // Time to flush memtables.
     endsWithinSeconds: 120,
   };
 }

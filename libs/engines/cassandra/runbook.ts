@@ -43,13 +43,13 @@ import { guarding, passwordSet, usersChanged } from './situations/users.ts';
 import { withTls } from './tls.ts';
 import { numbersIn, ringOf, type World } from './topology.ts';
 
-/** How a cluster of Cassandra is operated. One member changes the ring at a time, and none does while another one is away. */
+/** The Cassandra runbook. The ring changes by one member at a time, and never while another is down. */
 
 const runbook: Situation<World>[] = [
   ...opening(),
   groupsChanged('spec.racks'),
   certificateFirst,
-  // Members join one at a time, and a backup is brought in when all have.
+  // Members join one at a time. A restore starts once all have joined.
   notBegunWith<World>(
     () => 1,
     ({ resource }) => (resource.origin ? { loading: true } : {}),
@@ -92,13 +92,12 @@ const runbook: Situation<World>[] = [
   ]),
 ];
 
-/** The condition `Scaling` tells how far these are. */
+/** The `Scaling` condition reports their progress. */
 const moving = [joining, cleaningUp, left, placeGivenUp].map(({ reason }) => reason);
 
-/** Keyspaces usually have three copies of all data, and clients need most of them. */
+/** QUORUM at the usual replication factor of 3. */
 const mostOfCopies = 2;
 
-/** Decides what to do for a cluster of Cassandra. Pure. */
 export const plan = planBy<CassandraSpec, CassandraSaid, World>({
   rules: cassandraRules,
   survives,
@@ -108,7 +107,7 @@ export const plan = planBy<CassandraSpec, CassandraSaid, World>({
   status: (world, reason, decided) => {
     const { rules, template, notes } = world;
     const least = Math.min(template.members, mostOfCopies);
-    // More may be asked for, and join for hours, while all that are there serve.
+    // Count existing members: a scale-out can take hours while all of them are available.
     const needed = () => Math.max(least, neededOf(rules, wantedNames(world).length));
     const formed = !notes?.loading && Object.keys(notes?.places ?? {}).length >= least;
     const status = statusOf({ ...world, rules: { ...rules, needed } }, reason, decided, {

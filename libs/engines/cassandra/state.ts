@@ -20,7 +20,7 @@ export const cassandraState = z.object({
       name: z.string(),
       atMs: z.number().int(),
       isOver: z.literal(true).optional(),
-      /** Members whose last repair did not finish within its turn. */
+      /** Members whose last repair did not finish within its window. */
       late: z.array(z.string()).optional(),
     })
     .optional(),

@@ -6,8 +6,8 @@ import { tlsFolder, tlsPair } from './pod/start.ts';
 import type { CassandraSpec } from './resource.ts';
 
 /**
- * How members come to speak TLS while they serve, and cease to. They have four modes of it, and restart for each: without TLS; they hear
- * those that come with it, too; they come to the others with it themselves, and clients are told to; they hear nothing else.
+ * Enables and disables TLS online, with a rolling restart for each of four modes: off; accept TLS; use TLS between
+ * members and publish it to clients; require TLS.
  */
 const modes = [
   {},
@@ -20,23 +20,23 @@ const [hears, comes] = [1, 2];
 const lineOf = (name: string, settings: object): string => `${name}: ${JSON.stringify(settings)}\n`;
 const membersLine = (settings: object) => lineOf('server_encryption_options', settings);
 
-/** In which of them a member is that has this configuration. */
+/** The TLS mode of a rendered config. */
 export const modeIn = (text: string): number =>
   Math.max(
     0,
     modes.findIndex((mode) => text.includes(membersLine(mode).replace('}\n', ','))),
   );
 
-/** From 5.0 on, whoever comes with TLS and is not heard comes again without. */
+/** Since 5.0, a failed TLS connection falls back to plaintext. */
 const comesAgain = (version: string): boolean => Number.parseInt(version, 10) >= 5;
 
-/** Whether a member of this version and mode is heard by one in that other mode. */
+/** Whether a member of this version and mode can connect to one in mode `by`. */
 export function isHeard(version: string, mode: number, by: number): boolean {
   const isPlain = mode < comes || (mode === comes && comesAgain(version));
   return (isPlain && by !== onlyTls) || (mode >= comes && by >= hears);
 }
 
-/** The world, whose members are made to speak TLS as far as they may by now. */
+/** Sets the template's TLS mode to the furthest one that is safe now. */
 export function withTls(world: World<CassandraSpec, CassandraSaid>): World<CassandraSpec, CassandraSaid> {
   const { spec, template, pods } = world;
   const present = pods.map(({ config = '' }) => modeIn(config));
@@ -46,7 +46,7 @@ export function withTls(world: World<CassandraSpec, CassandraSaid>): World<Cassa
   const { config } = template;
   if (mode === 0 || !config) return { ...world, template: { ...template, issuesFor } };
   const isOnly = mode === onlyTls;
-  // They read a renewed certificate without a restart, and an authority is renewed with its key.
+  // Members reload renewed certificates without a restart, and a renewed CA keeps its key.
   const tls = tlsIn(mode, { files, trusts: '' });
   const stores = {
     ssl_context_factory: { class_name: 'org.apache.cassandra.security.PEMBasedSslContextFactory' },
@@ -55,7 +55,7 @@ export function withTls(world: World<CassandraSpec, CassandraSaid>): World<Cassa
   };
   const text = [
     config.text,
-    // All members have one certificate, and only they have one of this authority.
+    // All members share one certificate, and this CA signs no other.
     membersLine({ ...modes[mode], require_client_auth: true, ...stores }),
     lineOf('client_encryption_options', { enabled: true, optional: !isOnly, ...stores }),
   ].join('');

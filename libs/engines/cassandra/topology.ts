@@ -5,16 +5,16 @@ import type { CassandraSaid, MemberFact } from './facts.ts';
 import type { CassandraSpec } from './resource.ts';
 import type { Notes } from './state.ts';
 
-/** The ring of all data, in which each member has a place; put together from what the members said. Pure. */
+/** The token ring, merged from the status of all members. */
 
 export interface World extends AnyWorld<CassandraSpec, CassandraSaid, Notes> {
   ring: Ring;
 }
 
 export interface Ring {
-  /** The members that answer. Whoever does has joined. */
+  /** The reachable members. A member responds only after it has joined. */
   members: Member[];
-  /** Places of members whose data is gone. */
+  /** Dead nodes whose data is lost. */
   lost: Place[];
 }
 
@@ -27,9 +27,9 @@ export interface Member {
 
 export interface Place {
   id: string;
-  /** Whose it was; `undefined` where that was never noted. */
+  /** `undefined` if the member name was never stored. */
   name: string | undefined;
-  /** Where that member was last. */
+  /** Its last known address. */
   ip: string;
   /** `undefined` in a cluster without racks. */
   rack: string | undefined;
@@ -38,17 +38,15 @@ export interface Place {
 export const numberIn = ({ cluster }: Pick<AnyWorld, 'cluster'>, name: string): number =>
   memberNumber(cluster.name, name) ?? 0;
 
-/** The numbers of the members that are here, or whose data is, in order. */
+/** The sorted numbers of the members that have a pod or PVC. */
 export const numbersIn = (world: AnyWorld): number[] =>
   wantedNames(world)
     .map((name) => numberIn(world, name))
     .sort((a, b) => a - b);
 
-/** It runs, or its data is there and it will. */
 export const hasData = (world: AnyWorld, name: string): boolean =>
   world.pods.some((pod) => pod.name === name) || isKept(claimOf(world, numberIn(world, name)));
 
-/** Whether the rack of this member has more members than it is to have. */
 export function isRackOverfull(world: AnyWorld, name: string): boolean {
   const rack = groupOf(world, numberIn(world, name));
   return balanceOf(world).surplus.some((number) => groupOf(world, number) === rack);
@@ -56,14 +54,14 @@ export function isRackOverfull(world: AnyWorld, name: string): boolean {
 
 const mebibyte = 2 ** 20;
 
-/** How far the data is that moves because the ring changes, as the end of a sentence. Whole percents keep writes of the status few. */
+/** Streaming progress, as a message suffix. Whole percentages limit status writes. */
 export function sentSoFar({ members }: Ring): string {
   const all = members.flatMap(({ said }) => said.streams ?? []);
   const streams = all.filter(({ id }) => all.some((other) => other.id === id && !other.isOver));
   const sum = (field: 'bytes' | 'sentBytes') => streams.reduce((total, each) => total + each[field], 0);
   if (sum('bytes') === 0) return '';
   const percent = Math.min(100, Math.floor((100 * sum('sentBytes')) / sum('bytes')));
-  return `: ${percent}% of ${Math.ceil(sum('bytes') / mebibyte)} MiB are sent`;
+  return `: ${percent}% of ${Math.ceil(sum('bytes') / mebibyte)} MiB sent`;
 }
 
 export function ringOf(world: AnyWorld<CassandraSpec, CassandraSaid, Notes>): Ring {
@@ -80,7 +78,7 @@ export function ringOf(world: AnyWorld<CassandraSpec, CassandraSaid, Notes>): Ri
     .flatMap(([id, ip]): Place[] => {
       if (members.some(({ said }) => said.id === id)) return [];
       const name = places.find(([, noted]) => noted.id === id)?.[0];
-      // It may be that of a member that has joined a moment ago.
+      // An unknown host ID may belong to a member that has just joined.
       const isGone = name === undefined ? pods.every(isNoted) : !hasData(world, name);
       const rack = template.groups && members.map(({ said }) => said.racks[id]).find(Boolean);
       return isGone ? [{ id, name, ip, rack }] : [];

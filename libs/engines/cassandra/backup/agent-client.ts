@@ -7,7 +7,7 @@ import type { Login } from '../client/session.ts';
 import { cassandraError } from '../errors.ts';
 import { ports } from '../pod/start.ts';
 
-/** What the agent of a member can be asked, see `agent.ts`. A `table` is called `KEYSPACE.TABLE`. */
+/** Requests to a member's agent (see `agent.ts`). `table` is `KEYSPACE.TABLE`. */
 export type Request =
   | { do: 'take'; tag: string; keyspaces: string[] }
   | { do: 'keep' | 'clear'; tag: string }
@@ -16,21 +16,21 @@ export type Request =
 
 const answer = z.object({
   error: z.string().optional(),
-  /** Of `take`: the size of the archive of each table in bytes, or 0 if it has no rows. */
+  /** For `take`: each table's archive size in bytes, or 0 if it is empty. */
   tables: z.record(z.string(), z.number()).optional(),
-  /** Of `read`: that of the whole archive. */
+  /** For `read`: the size of the whole archive. */
   sizeBytes: z.number().optional(),
 });
 
 export type Answer = z.infer<typeof answer>;
 
-/** So long it may be silent, in milliseconds. Loading takes as long as it takes, and only its machine has to answer meanwhile. */
+/** Idle timeouts. A load can take any time, so it relies on TCP keepalive. */
 const silenceMs = { take: 1_800_000, keep: 60_000, clear: 300_000, read: 60_000, load: 0 };
 const keepAliveMs = 30_000;
 
 /**
- * Sends a request, and gives the answer with the `rest` that follows it. Rejects with CASSANDRA_AGENT_FAILED if the agent says that it has
- * failed, and with the error of the connection if that breaks.
+ * Returns the response, and the data after it as `rest`. Rejects with CASSANDRA_AGENT_FAILED if the agent reports a
+ * failure, or with the socket error.
  */
 export async function openAgent(
   host: string,
@@ -40,7 +40,7 @@ export async function openAgent(
 ): Promise<Answer & { rest: Socket }> {
   const socket = openSocket(host, ports.snapshots, signal, tls && { authority: tls.authority, name: host });
   socket.setKeepAlive(true, keepAliveMs);
-  socket.setTimeout(silenceMs[request.do], () => socket.destroy(new Error('it is silent')));
+  socket.setTimeout(silenceMs[request.do], () => socket.destroy(new Error('the agent does not respond')));
   socket.write(`${JSON.stringify({ ...request, password })}\n`);
   archive?.on('error', (error) => socket.destroy(error)).pipe(socket, { end: false });
   try {
@@ -53,7 +53,7 @@ export async function openAgent(
   }
 }
 
-/** The same where nothing follows the answer. */
+/** For responses without trailing data. */
 export async function askAgent(...asked: Parameters<typeof openAgent>): Promise<Answer> {
   const { rest, ...said } = await openAgent(...asked);
   rest.destroy();
@@ -61,7 +61,7 @@ export async function askAgent(...asked: Parameters<typeof openAgent>): Promise<
 }
 
 async function firstLineOf(socket: Socket): Promise<string> {
-  // Who reads the rest hears of a later failure.
+  // The reader of `rest` receives later errors.
   socket.on('error', () => undefined);
   let read = Buffer.alloc(0);
   for await (const block of socket.iterator({ destroyOnReturn: false })) {
@@ -71,5 +71,5 @@ async function firstLineOf(socket: Socket): Promise<string> {
     socket.unshift(read.subarray(end + 1));
     return read.subarray(0, end).toString();
   }
-  throw new Error('it has closed the connection');
+  throw new Error('the agent closed the connection');
 }

@@ -1,14 +1,14 @@
 import { script } from '../../../members/scripts/load.ts';
 
 /**
- * The agent runs beside each member, because only a program in its pod has its files. It takes snapshots, sends them, and loads them.
- * It is written for the Python that `cqlsh` in Cassandra's image needs.
+ * The agent takes, sends and loads snapshots. It runs in each member's pod, because it needs the data files. It uses
+ * the Python that the Cassandra image ships for `cqlsh`.
  *
- * A connection has one request: a line of JSON, with the password of members. The answer is a line of JSON, too. The files of a table
- * follow either line as a tar archive. `ask-agent.ts` is the other end.
+ * Each connection carries one request: a JSON line that includes the members' password. The response is also a JSON
+ * line. Either can be followed by a tar archive of a table. The client is `agent-client.ts`.
  */
 
-/** A snapshot takes more and more room. It goes when nobody has asked for it for so long, in seconds. */
+/** A snapshot holds more disk space over time, so it is deleted after this long without a request. */
 export const leaseSeconds = 600;
 
 export const agent = script('libs/engines/cassandra/pod/agent.py');

@@ -1,8 +1,8 @@
-/** The files of a backup: one with the schema, and one tar archive for what each member has of each table. */
+/** A backup has one schema file, and one tar archive per member and table. */
 
 export const schemaPart = 'schema.json';
 
-/** `table`: `KEYSPACE.TABLE`. None of these names has a dot of its own. */
+/** `table` is `KEYSPACE.TABLE`. None of the names can contain a dot. */
 export const partOf = (table: string, member: string): string => `${table}.${member}.tar`;
 
 export const tableIn = (part: string): string => part.split('.').slice(0, 2).join('.');

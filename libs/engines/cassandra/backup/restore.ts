@@ -11,16 +11,16 @@ import { schemaPart, tableIn } from './parts.ts';
 import { askPatiently } from './retry.ts';
 import { agreedIn, derivedIn, type Schema, statementsFor } from './schema.ts';
 
-/** An archive is not loaded while any member restarts. What was loaded in the hours before need not be loaded again for that. */
+/** Loading fails while any member restarts. Retrying one archive avoids repeating hours of work. */
 const mostAttempts = 10;
 const pauseMs = 30_000;
 
-/** So long members may take to build indexes and views, in milliseconds. */
+/** For building indexes and materialized views. */
 const buildTimeoutMs = 48 * 3_600_000;
 
 /**
- * Brings a backup into a ring of any size. Each member is given one archive after another, and its `sstableloader` sends each row to all
- * that are to have it. What is loaded twice counts once, so this may be begun again at any time.
+ * Restores a backup into a ring of any size. Each member takes one archive at a time, and its `sstableloader` streams
+ * the rows to their replicas. Loading is idempotent, so the restore can be restarted at any point.
  */
 export async function fill(hosts: string[], parts: KeptPart[], access: Access): Promise<void> {
   const [first = ''] = hosts;
@@ -30,7 +30,7 @@ export async function fill(hosts: string[], parts: KeptPart[], access: Access): 
   }
   const { before, after } = statementsFor(await schemaIn(parts));
   const ofEarlierAttempt = await askPatiently(first, access, derivedIn);
-  // `sstableloader` takes a password on its command line alone. So it comes as somebody who may do nothing but read the schema.
+  // `sstableloader` accepts a password only on its command line, so it gets a role that can only read the schema.
   const user: Login = { name: 'quorate loader', password: randomUUID() };
   const dropUser = `DROP ROLE IF EXISTS ${quoted(user.name)}`;
   const makeUser = `CREATE ROLE IF NOT EXISTS ${quoted(user.name)} WITH LOGIN = true AND PASSWORD = ${textIn(user.password)}`;
@@ -60,7 +60,7 @@ async function schemaIn(parts: KeptPart[]): Promise<Schema> {
       schema = (await json(content)) as Schema;
     });
   if (schema) return schema;
-  throw new QuorateError('BACKUP_DAMAGED', `it has no ${schemaPart}, so it is no snapshot of Cassandra`);
+  throw new QuorateError('BACKUP_DAMAGED', `${schemaPart} is missing, so this is not a Cassandra snapshot`);
 }
 
 async function load({ name, read }: KeptPart, host: string, user: Login, access: Access): Promise<void> {
@@ -76,7 +76,7 @@ async function load({ name, read }: KeptPart, host: string, user: Login, access:
   }
 }
 
-/** Until then a query of an index fails, and a view lacks rows. */
+/** Until then, index queries fail and views lack rows. */
 async function untilBuilt(host: string, access: Access): Promise<void> {
   for (
     const endMs = performance.now() + buildTimeoutMs;

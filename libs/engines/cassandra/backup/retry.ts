@@ -6,15 +6,12 @@ import { ownUser } from '../client/users.ts';
 import { cassandraError } from '../errors.ts';
 import { ports } from '../pod/start.ts';
 
-/** So long a member may take to answer, in milliseconds. */
 const answerTimeoutMs = 60_000;
 
-/** For so long after a failure the same is tried again, in milliseconds: a member may restart meanwhile. */
+/** How long to retry. Long enough for a member to restart. */
 const patienceMs = 300_000;
 
-/**
- * Tries again while the member cannot be reached, and then rejects with CASSANDRA_UNREACHABLE. An error that has a name ends it at once.
- */
+/** Retries while the member is unreachable, then rejects with CASSANDRA_UNREACHABLE. A QuorateError is not retried. */
 export async function patiently<Result>(
   host: string,
   signal: AbortSignal,
@@ -33,7 +30,7 @@ export async function patiently<Result>(
   }
 }
 
-/** Asks a member as Quorate's own user, patiently. */
+/** Queries a member as Quorate's own user, with retries. */
 export const askPatiently = <Result>(
   host: string,
   { tls, signal, password = '' }: Access,

@@ -10,7 +10,7 @@ const code = 'CREATE FUNCTION shop.one() CALLED ON NULL INPUT RETURNS int LANGUA
 
 const index = "CREATE CUSTOM INDEX by_id ON shop.orders (id) USING 'sai';";
 
-test('a schema is made by statements that may be run again; indexes come last, and no deletion is forgotten meanwhile', () => {
+test('schema statements are idempotent, create indexes last, and keep tombstones during the load', () => {
   const schema = {
     described: [keyspace, code, table, index],
     graceSeconds: { 'shop.orders': 60 },

@@ -3,41 +3,40 @@ import { quoted, textIn } from '../client/cql.ts';
 import { type Session, textOf, textsOf, uuidOf } from '../client/session.ts';
 import { cassandraError } from '../errors.ts';
 
-/** What a backup has beside the files of its tables, as a member says it; and how that is made again. */
+/** Reads the schema and grants for a backup, and recreates them on restore. */
 
 export interface Schema {
-  /** Each keyspace, type, function, table, index and view as Cassandra describes it, in the order in which they can be made. */
+  /** DESCRIBE output for each keyspace, type, function, table, index and view, in creation order. */
   described: string[];
-  /** By each table of users, as `KEYSPACE.TABLE`: its `gc_grace_seconds`. */
+  /** The `gc_grace_seconds` of each user table, by `KEYSPACE.TABLE`. */
   graceSeconds: Record<string, number>;
-  /** What users may do. */
   grants: { role: string; resource: string; permissions: string[] }[];
 }
 
 export interface Agreed {
-  /** That of Cassandra. */
+  /** The Cassandra version. */
   version: string;
-  /** How many have a place in the ring. */
+  /** The size of the ring. */
   members: number;
-  /** Another one when the schema has changed, or who is in the ring. */
+  /** Changes with the schema or the ring membership. */
   mark: string;
 }
 
-/** Throws while members have different schemas. */
+/** Throws unless there is schema agreement. */
 export async function agreedIn({ query }: Session): Promise<Agreed> {
   const columns = 'host_id, schema_version, release_version';
   const local = await query(`SELECT ${columns} FROM system.local`);
   const all = [...local, ...(await query(`SELECT ${columns} FROM system.peers_v2`)).filter(([id]) => id)];
   const schemas = new Set(all.map(([, schema]) => uuidOf(schema)));
-  if (schemas.size > 1) throw new Error('members have different schemas yet');
+  if (schemas.size > 1) throw new Error('there is no schema agreement yet');
   const ids = all.map(([id]) => uuidOf(id)).sort();
   return { version: textOf(local[0]?.[2]), members: all.length, mark: [...schemas, ...ids].join() };
 }
 
-/** Throws CASSANDRA_NOT_COPIED for a table that could not be made again. */
+/** Throws CASSANDRA_NOT_COPIED for a table that could not be restored. */
 export async function schemaOf({ query }: Session): Promise<Schema> {
   const [[trigger] = []] = await query('SELECT table_name FROM system_schema.triggers');
-  if (trigger) refuse(`table ${textOf(trigger)} has a trigger, which is not copied: drop it`);
+  if (trigger) refuse(`table ${textOf(trigger)} has a trigger, which cannot be backed up: drop the trigger`);
   const tables = await query(
     'SELECT keyspace_name, table_name, flags, gc_grace_seconds FROM system_schema.tables',
   );
@@ -45,14 +44,14 @@ export async function schemaOf({ query }: Session): Promise<Schema> {
     .filter(([keyspace]) => !ownKeyspace.test(textOf(keyspace)))
     .map(([keyspace, name, flags, grace]) => {
       const table = `${textOf(keyspace)}.${textOf(name)}`;
-      // Cassandra does not describe it so that it can be made again.
+      // Its DESCRIBE output cannot recreate it.
       if (textsOf(flags).includes('dense') || !textsOf(flags).includes('compound'))
         refuse(`${table} has compact storage: ALTER TABLE … DROP COMPACT STORAGE`);
       return [table, grace?.readInt32BE() ?? 0];
     });
   const granted = await query('SELECT role, resource, permissions FROM system_auth.role_permissions');
   return {
-    // With the columns that were dropped: files may still have their values.
+    // Includes dropped columns, whose values may still be in SSTables.
     described: (await query('DESCRIBE SCHEMA WITH INTERNALS')).map(([, , , text]) => textOf(text)),
     graceSeconds: Object.fromEntries(graces),
     grants: granted.map(([role, resource, permissions]) => ({
@@ -67,7 +66,7 @@ function refuse(why: string): never {
   throw cassandraError('CASSANDRA_NOT_COPIED', why);
 }
 
-/** A statement ends with a semicolon that is in no text, name or body of a function. */
+/** A statement ends at a semicolon outside strings, quoted names and function bodies. */
 const statement = /(?:'[^']*'|"[^"]*"|\$\$[\s\S]*?\$\$|[^;])+/g;
 const making = /^CREATE (KEYSPACE|TYPE|FUNCTION|AGGREGATE|TABLE|(CUSTOM )?INDEX|MATERIALIZED VIEW) /;
 const altering = /^ALTER TABLE \S+ (DROP|ADD) /;
@@ -77,10 +76,10 @@ const derived = /^CREATE ((CUSTOM )?INDEX|MATERIALIZED VIEW) /;
 const longGraceSeconds = 630_720_000;
 
 /**
- * What makes a schema: the statements for `before` the files are loaded, and for `after`. Each may be run again. Pure.
+ * Idempotent statements to run `before` and `after` the SSTables are loaded.
  *
- * Indexes and views come after: 5.0 refuses a whole file that comes without its index. And until all copies of a row are there, no mark of
- * a deletion may expire: the copy of a member that has missed it would bring the row back.
+ * Indexes and views come after, because 5.0 rejects an SSTable that lacks its index. No tombstone may expire until all
+ * replicas are loaded: a replica that missed the deletion would resurrect the row.
  */
 export function statementsFor({
   described,
@@ -97,7 +96,7 @@ export function statementsFor({
       ([table, own]) =>
         `ALTER TABLE ${table.split('.').map(quoted).join('.')} WITH gc_grace_seconds = ${seconds ?? own}`,
     );
-  // `GRANT` is refused for a role that is not there. Quorate makes users by the spec of the new cluster, with its passwords.
+  // `GRANT` fails for a missing role. Quorate creates the roles from the new cluster's spec, with its passwords.
   const granted = grants.flatMap(({ role, resource, permissions }) => {
     const [who, what, all] = [textIn(role), textIn(resource), permissions.map(textIn).join(', ')];
     return [
@@ -111,16 +110,16 @@ export function statementsFor({
   };
 }
 
-/** What is made of the rows of a table. */
+/** An index or materialized view. */
 export interface Derived {
   kind: keyof typeof lists;
-  /** As CQL writes it, with its keyspace. */
+  /** Quoted, and qualified with its keyspace. */
   name: string;
-  /** The member that was asked has made it of all that it has. */
+  /** On the queried member. */
   isBuilt: boolean;
 }
 
-/** Where a member lists all of a kind, and those that it has built. `table_name` has the keyspace there. */
+/** Queries for all objects of a kind, and for the built ones. In IndexInfo, `table_name` holds the keyspace. */
 const lists = {
   INDEX: [
     'keyspace_name, index_name FROM system_schema.indexes',

@@ -24,18 +24,18 @@ import { agent, leaseSeconds } from './agent.ts';
 import { askAgent } from './agent-client.ts';
 import { snapshotOf } from './snapshot.ts';
 
-/** The real agent, beside a member whose programs are played by scripts. The end-to-end tests have real members. */
+/** Runs the real agent with scripts in place of Cassandra's tools. The end-to-end tests use real members. */
 
-/** An address of this machine that no pod of a sandbox has. */
+/** A loopback address that no sandbox pod uses. */
 const host = '127.94.2.4';
 const password = 'of members';
-/** More than connections hold, so that the agent is in the middle of it for long. */
+/** Larger than the socket buffers, so that the agent stays mid-transfer. */
 const rows = randomBytes(24 << 20);
 
 type Rows = (string | Buffer)[][];
 const withLength = (value: string | Buffer) => Buffer.concat([int(value.length), Buffer.from(value)]);
 
-/** Answers each statement as Cassandra would, by the first words that are in it. */
+/** A fake Cassandra that picks its response by the first matching text in a statement. */
 async function openServer(t: TestContext, answers: Record<string, () => Rows>): Promise<void> {
   const server = createServer((socket) => {
     let left = Buffer.alloc(0);
@@ -74,7 +74,7 @@ async function openMember(t: TestContext, answers: Record<string, () => Rows> = 
     'FROM system.local': () => [['id', 'schema', '5.0.9']],
     'FROM system_schema.tables': () => [
       ['system_auth', 'roles', compound],
-      // A keyspace of users may be called as those of Cassandra.
+      // A user keyspace may start with `system`.
       ...['orders', 'empty'].map((name) => ['system_shop', name, compound]),
     ],
     ...answers,
@@ -103,7 +103,7 @@ async function openMember(t: TestContext, answers: Record<string, () => Rows> = 
   return { root, access, write, start, kill, snapshots };
 }
 
-test('a snapshot is read on where its member was killed, goes when it was read, and is loaded as it was', async (t) => {
+test('a snapshot download resumes after its member is killed; the snapshot is then deleted, and loads unchanged', async (t) => {
   const { root, access, start, kill, snapshots } = await openMember(t);
   const { parts, counts } = await snapshotOf([host], access);
   assert.deepEqual(
@@ -128,14 +128,14 @@ test('a snapshot is read on where its member was killed, goes when it was read, 
   assert.ok(!existsSync(join(root, 'loading')));
 });
 
-test('the agent refuses strangers and paths, and no program fails unnoticed', async (t) => {
+test('the agent rejects wrong passwords and paths, and reports tool failures', async (t) => {
   const { access, write } = await openMember(t);
   const take = { do: 'take' as const, tag: 'quorate-1', keyspaces: ['shop'] };
   await assert.rejects(askAgent(host, { ...access, password: 'a guess' }, take), /not the password/);
   await assert.rejects(askAgent(host, access, { do: 'read', tag: '..', table: 'a.b', offset: 0 }), /no name/);
   const load = { do: 'load' as const, table: '/etc.b', user: { name: '', password: '' } };
   await assert.rejects(askAgent(host, access, load, Readable.from([rows])), /no name/);
-  // One that cannot read a file passes it over.
+  // sstableloader skips files that it cannot read.
   write('bin', 'sstableloader', '#!/bin/sh\necho Streaming relevant part of\n');
   const [, part] = (await snapshotOf([host], access)).parts;
   const archive = Readable.from([await buffer(part?.open() ?? assert.fail())]);
@@ -146,23 +146,23 @@ test('the agent refuses strangers and paths, and no program fails unnoticed', as
   await assert.rejects(askAgent(host, access, take), /nodetool has failed: No space left/);
 });
 
-test('a snapshot goes when nobody asks for it any more', async (t) => {
+test('a snapshot is deleted when its lease expires', async (t) => {
   const hasty = agent
     .replace(`> ${leaseSeconds}:`, '> 1:')
     .replace(`sleep(${leaseSeconds / 10})`, 'sleep(0.1)');
   const { root, access, snapshots } = await openMember(t, {}, hasty);
   for (const tag of ['by-hand', 'quorate-1'])
     await askAgent(host, access, { do: 'take', tag, keyspaces: [] });
-  await until(`only that of a person is left in ${root}`, () => snapshots().join() === 'by-hand');
+  await until(`only the manual snapshot is left in ${root}`, () => snapshots().join() === 'by-hand');
 });
 
-test('there is no backup while a member is away', async (t) => {
+test('a backup fails while a member is down', async (t) => {
   const { access } = await openMember(t, { 'FROM system.peers_v2': () => [['other', 'schema', '5.0.9']] });
   await assert.rejects(snapshotOf([host], access), /1 of 2 members are ready/);
 });
 
-test('there is no backup if the schema changes meanwhile, since the files have to fit it', async (t) => {
+test('a backup fails if the schema changes, because the SSTables must match it', async (t) => {
   let asked = 0;
   const { access } = await openMember(t, { 'FROM system.local': () => [['id', `${++asked}`, '5.0.9']] });
-  await assert.rejects(snapshotOf([host], access), /has changed meanwhile/);
+  await assert.rejects(snapshotOf([host], access), /changed during the snapshot/);
 });

@@ -10,8 +10,8 @@ import { askPatiently, patiently } from './retry.ts';
 import { agreedIn, schemaOf } from './schema.ts';
 
 /**
- * Lets all members take a snapshot at once, and opens these. All have to be there, since a confirmed write may be on one of them alone.
- * Rejects with CASSANDRA_RING_CHANGES if one is away, or if the ring or the schema changes before all have taken theirs.
+ * Takes a snapshot on all members at once. All must be up, because an acknowledged write may be on only one. Rejects
+ * with CASSANDRA_RING_CHANGES if a member is down, or if the ring or schema changes meanwhile.
  */
 export async function snapshotOf(hosts: string[], access: Access): Promise<Copy> {
   const [first = ''] = hosts;
@@ -26,7 +26,7 @@ export async function snapshotOf(hosts: string[], access: Access): Promise<Copy>
     tables.length > 0 ? hosts.map((host) => take(host, tables, access)) : [],
   );
   if ((await askPatiently(first, access, agreedIn)).mark !== mark)
-    throw cassandraError('CASSANDRA_RING_CHANGES', 'the schema or the ring has changed meanwhile');
+    throw cassandraError('CASSANDRA_RING_CHANGES', 'the schema or the ring changed during the snapshot');
   return {
     version,
     from: `${members} member(s)`,
@@ -41,14 +41,17 @@ const schemaPartOf = (text: Buffer): CopyPart => ({
   open: () => Readable.from([text], { objectMode: false }),
 });
 
-/** The parts of one member's snapshot. That goes when the last of them was read. Views and indexes are left out: they are made anew. */
+/**
+ * The parts of one member's snapshot, which is deleted after the last part is read. Views and indexes are omitted,
+ * because a restore rebuilds them.
+ */
 async function take(host: string, tables: string[], access: Access): Promise<CopyPart[]> {
   const tag = `quorate-${randomUUID()}`;
   const keyspaces = [...new Set(tables.map((table) => table.split('.')[0] ?? ''))];
-  // The agent has a clock of its own. If it is told neither, the snapshot goes a little later.
+  // If neither request arrives, the agent deletes the snapshot when its lease expires.
   const tell = (what: 'keep' | 'clear') =>
     askAgent(host, access, { do: what, tag }).catch((error: unknown) =>
-      console.error(`${host} was not told to ${what} its snapshot: ${messageOf(error)}`),
+      console.error(`could not tell ${host} to ${what} its snapshot: ${messageOf(error)}`),
     );
   const keeping = setInterval(() => tell('keep'), (leaseSeconds * 1000) / 10).unref();
   const clear = () => {
@@ -73,7 +76,7 @@ async function take(host: string, tables: string[], access: Access): Promise<Cop
   });
 }
 
-/** A snapshot outlives a restart of its member. So this goes on where it was cut off. */
+/** A snapshot survives a member restart, so an interrupted download resumes. */
 async function* archiveOf(
   { host, tag, table, sizeBytes }: { host: string; tag: string; table: string; sizeBytes: number },
   access: Access,
@@ -92,7 +95,7 @@ async function* archiveOf(
     const reading = blocks;
     blocks = undefined;
     const { done, value } = await reading.next();
-    if (done) throw new Error('it has closed the connection');
+    if (done) throw new Error('the agent closed the connection');
     blocks = reading;
     return value;
   }

@@ -6,22 +6,22 @@ import { until } from '../../../../test/support/wait.ts';
 import { ports } from '../pod/start.ts';
 import { connectCassandra } from './client.ts';
 
-/** An address of this machine that no pod of a sandbox has. */
+/** A loopback address that no sandbox pod uses. */
 const host = '127.94.2.1';
 
-/** Kinds of messages in Cassandra's protocol. */
+/** Native protocol opcodes. */
 const [ready, options, supported, query, result] = [2, 5, 6, 7, 8];
 
 const text = (value: string) => Buffer.concat([Buffer.from([0, value.length]), Buffer.from(value)]);
 const ints = (...values: number[]) => Buffer.from(values.flatMap((value) => [0, 0, value >> 8, value & 255]));
 
-/** One row with one column, and what that is called. */
+/** One row with one named column. */
 const rows = Buffer.concat([
   ...[ints(2, 1, 1), text('system'), text('local'), text('release_version'), Buffer.from([0, 13])],
   ...[ints(1, 5), text('5.0.9').subarray(2)],
 ]);
 
-/** Answers so many requests as Cassandra does. Then it is frozen, or gone. */
+/** Responds to `answers` requests, then freezes or disconnects. */
 async function openServer(answers: number, isFrozen: boolean) {
   const sockets: Socket[] = [];
   let left = answers;
@@ -46,7 +46,7 @@ async function openServer(answers: number, isFrozen: boolean) {
   return end;
 }
 
-/** What keeps this process from ending. */
+/** The handles that keep this process alive. */
 const open = () =>
   process
     .getActiveResourcesInfo()
@@ -55,7 +55,7 @@ const open = () =>
     .join();
 
 for (const becomes of ['gone', 'frozen'])
-  test(`whenever a server is ${becomes} while it is asked, nothing of that stays open`, async () => {
+  test(`no handle leaks if a server is ${becomes} at any point of a query`, async () => {
     const before = open();
     for (let answers = 0; answers < 8; answers++) {
       const end = await openServer(answers, becomes === 'frozen');
@@ -65,7 +65,7 @@ for (const becomes of ['gone', 'frozen'])
     }
   });
 
-test('a member that does not take the password of Quorate says so, whatever it says to its first user', async (t) => {
+test("reports the login error of Quorate's user, not that of the default superuser", async (t) => {
   const [error, authenticate, login, badCredentials] = [0, 3, 15, 0x100];
   const server = createServer((socket) =>
     socket.on('data', (asked) => {

@@ -9,7 +9,7 @@ import { inetOf, type Login, mapOf, openSession, type Session, textOf, timeOf, u
 import { accessKeeper, endFirstUser, firstUser, isGuarded, makeOwnUser, ownUser, usersIn } from './users.ts';
 
 export interface CassandraMember extends Connection<MemberFact>, AccessKeeper {
-  /** Lets nobody in any more by the password that Cassandra begins with. */
+  /** Disables the default superuser. */
   guard(): Promise<void>;
 }
 export type Connect = ConnectTo<CassandraMember>;
@@ -19,7 +19,7 @@ export const connectCassandra: Connect = (ip, signal, { tls, passwords } = {}) =
   const openAs = (user: Login) => openSession(ip, ports.client, { signal, tls, user });
   const open = () => openAs({ name: ownUser, password });
   const isRefused = (error: unknown) => isCassandraError(error, 'CASSANDRA_LOGIN_REFUSED');
-  /** Of a member that has just begun, also as who is there by then. */
+  /** Falls back to the default superuser, the only one on a new cluster. */
   const openFirst = () =>
     open().catch((error: unknown) => {
       if (!isRefused(error)) throw error;
@@ -52,7 +52,7 @@ async function factOf(session: Session): Promise<MemberFact> {
   const [[id, version] = []] = await query('SELECT host_id, release_version FROM system.local');
   const peers = await query('SELECT host_id, peer, rack FROM system.peers_v2');
   const known = peers
-    // Cassandra writes them piece by piece.
+    // Cassandra writes these rows column by column.
     .filter(([peer]) => peer)
     .map(([peer, address, rack]) => ({ id: uuidOf(peer), ip: inetOf(address), rack: textOf(rack) }))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
@@ -84,11 +84,11 @@ async function factOf(session: Session): Promise<MemberFact> {
   };
 }
 
-/** What Cassandra keeps for itself. Keyspaces of users may begin so, too. */
+/** The system keyspaces. User keyspaces may also start with `system`. */
 export const ownKeyspace =
   /^system(_(schema|auth|distributed|traces|views|virtual_schema|cluster_metadata))?$/;
 
-/** What it has is of use for some days alone, so `nodetool repair` leaves it out. */
+/** Its data is useful for only a few days, so `nodetool repair` skips it. */
 const leftOut = 'system_distributed';
 
 async function repairsIn(
@@ -96,7 +96,7 @@ async function repairsIn(
   copied: string[],
 ): Promise<Pick<MemberFact, 'repaired' | 'repairing'>> {
   const { query } = session;
-  // Of one without tables it says that it has failed.
+  // The repair of a keyspace without tables is reported as failed.
   const withTables = (await query('SELECT DISTINCT keyspace_name FROM system_schema.tables')).map(([name]) =>
     textOf(name),
   );
@@ -118,6 +118,9 @@ async function repairsIn(
   return { repaired, repairing: { keyspace: textOf(name), percent: await repairPercent(session, id) } };
 }
 
-/** For one data center: `{class: …, replication_factor: 3}`, or `{class: …, dc1: 3}`. Of `3/1` the first are whole copies. */
+/**
+ * The replication factor in a single data center: `{class: …, replication_factor: 3}` or `{class: …, dc1: 3}`. For
+ * `3/1`, the first number counts.
+ */
 export const copiesOf = ({ class: _class, ...counts }: Record<string, string>): number =>
   Math.max(0, ...Object.values(counts).map((count) => Number.parseInt(count, 10) || 0));

@@ -1,4 +1,4 @@
-/** How names and texts are written in CQL. */
+/** CQL quoting. */
 
 export const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 export const textIn = (text: string): string => `'${text.replaceAll("'", "''")}'`;

@@ -2,14 +2,14 @@ import type { MemberFact, Stream } from '../facts.ts';
 import { markOf, markSetting } from '../pod/cleanup-mark.ts';
 import { type Session, textOf, timeOf, uuidOf, type Value } from './session.ts';
 
-/** How far a member is with what takes hours, read from its virtual tables. */
+/** The progress of long operations, from a member's virtual tables. */
 
-/** What Cassandra calls it when a member joins or takes a place, leaves, or is given up. */
+/** The streaming operations for bootstrap or replacement, decommission, and removenode. */
 const ringChanges = ['Bootstrap', 'Unbootstrap', 'Restore replica count'];
 
 const numberOf = (value: Value | undefined): number => Number(value?.readBigInt64BE() ?? 0);
 
-/** The last one stays when it is over: other members may still send their parts of it. */
+/** Keeps the latest stream even if it has finished, because other members may still be sending their parts. */
 export async function streamsIn({ query }: Session): Promise<Pick<MemberFact, 'streams'>> {
   const rows = await query(
     'SELECT id, operation, status, bytes_sent, bytes_to_send FROM system_views.streaming',
@@ -36,7 +36,7 @@ export async function cleanupIn({ query }: Session): Promise<Pick<MemberFact, 'c
     'SELECT kind, keyspace_name, table_name, progress, total FROM system_views.sstable_tasks',
   );
   const [, keyspace, table, done, all] = tasks.find(([kind]) => textOf(kind) === 'cleanup') ?? [];
-  // In tens, because each file begins at 0 again, and each change is a write of the status.
+  // Steps of 10%, because progress restarts with each SSTable and every change writes the status.
   const percent = 10 * Math.floor((10 * numberOf(done)) / Math.max(1, numberOf(all)));
   return {
     ...(cleanedAfter > 0 && { cleanedAfter }),
@@ -44,7 +44,7 @@ export async function cleanupIn({ query }: Session): Promise<Pick<MemberFact, 'c
   };
 }
 
-/** A repair has a job for each table and group of ranges. One half of a job is to read the data, the other to send what differs. */
+/** A repair has one job per table and group of ranges. Validation and streaming each count as half of a job. */
 export async function repairPercent({ query }: Session, repair: Buffer): Promise<number> {
   const rowsOf = async (table: string, column: string) => {
     const rows = await query(`SELECT repair_id, ${column} FROM system_views.${table}`);

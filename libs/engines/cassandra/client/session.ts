@@ -3,25 +3,24 @@ import { framesOf, openSocket } from '../../../members/client/socket.ts';
 import { cassandraError } from '../errors.ts';
 
 /**
- * As much of Cassandra's own protocol as it takes to ask one member (native_protocol_v4.spec). The driver for Node wants to know all
- * members and goes on looking for them where this one does not answer, also when nobody waits for that any more.
+ * A minimal native protocol client for one member (native_protocol_v4.spec). The Node driver insists on discovering all
+ * members, and keeps trying after the caller has given up.
  */
 export interface Session {
-  /** The rows of the answer, each as its values in order. Ask one thing at a time. */
+  /** Only one query may run at a time. */
   query(statement: string, values?: string[]): Promise<Value[][]>;
   close(): void;
 }
 
-/** As Cassandra sends it; `null` where there is none. */
+/** A raw column value. */
 export type Value = Buffer | null;
 
 export interface SessionOptions {
-  /** It ends the connection, whatever that waits for. */
+  /** Aborting closes the connection immediately. */
   signal: AbortSignal;
   tls?: TrustedName | undefined;
-  /** As whom it comes. */
   user?: Login | undefined;
-  /** How many of those that have copies must agree: if absent, one. */
+  /** Defaults to ONE. */
   consistency?: keyof typeof levels;
 }
 
@@ -34,7 +33,7 @@ export interface Login {
 
 const version = 4;
 const codes = { error: 0, startup: 1, authenticate: 3, query: 7, login: 15 };
-/** Of errors. */
+/** Error codes. */
 const [badCredentials, invalid] = [0x100, 0x2200];
 const flags = { hasValues: 1, needsNoColumns: 2, hasWarnings: 8 };
 const rowsFollow = 2;
@@ -57,12 +56,12 @@ export async function openSession(host: string, port: number, options: SessionOp
     const body = Buffer.concat(parts);
     socket.write(Buffer.concat([Buffer.from([version, 0, 0, 0, code]), int(body.length), body]));
     const { value, done } = await replies.next();
-    if (done) throw new Error('it has closed the connection');
+    if (done) throw new Error('the server closed the connection');
     const reply = replyIn(value);
     if (reply.code === codes.error) {
       const words = reply.body.subarray(6, 6 + reply.body.readUInt16BE(4)).toString();
       const error = reply.body.readInt32BE(0);
-      // It says the same where it could not ask the others in time whether the password is right.
+      // Cassandra uses the same code if the credentials lookup times out.
       if (error === badCredentials && !words.startsWith('Unable to perform'))
         throw cassandraError('CASSANDRA_LOGIN_REFUSED', `${host}: ${words}`);
       if (error === invalid) throw cassandraError('CASSANDRA_INVALID', `${host}: ${words}`);
@@ -89,7 +88,7 @@ export async function openSession(host: string, port: number, options: SessionOp
   };
 }
 
-/** It has its kind, flags, the number of its columns, that of its rows, and these. */
+/** Layout: kind, flags, column count, row count, rows. */
 function rowsIn(body: Buffer): Value[][] {
   if (body.readInt32BE(0) !== rowsFollow) return [];
   const [columns, rows] = [body.readInt32BE(8), body.readInt32BE(12)];
@@ -97,7 +96,7 @@ function rowsIn(body: Buffer): Value[][] {
   return Array.from({ length: rows }, (_, row) => values.slice(row * columns, (row + 1) * columns));
 }
 
-/** So many values, each with its length before it. */
+/** Reads length-prefixed values. */
 export function valuesIn(bytes: Buffer, count: number): Value[] {
   let at = 0;
   return Array.from({ length: count }, () => {
@@ -113,7 +112,10 @@ export const textOf = (value: Value | undefined): string => value?.toString() ??
 export const uuidOf = (value: Value | undefined): string =>
   (value?.toString('hex') ?? '').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 
-/** Of a version 1 UUID, in milliseconds since 1970: it counts 100 ns since the Gregorian calendar began. */
+/**
+ * The Unix time of a version 1 UUID, in milliseconds. The UUID counts 100 ns intervals since the start of the Gregorian
+ * calendar.
+ */
 export function timeOf(value: Value | undefined): number {
   if (!value) return 0;
   const high = BigInt(value.readUInt16BE(6) & 0xfff);
@@ -129,7 +131,7 @@ export const inetOf = (value: Value | undefined): string =>
 export const textsOf = (list: Value | undefined): string[] =>
   list ? valuesIn(list.subarray(4), list.readInt32BE()).map(textOf) : [];
 
-/** Of texts by texts. */
+/** Decodes a `map<text, text>`. */
 export function mapOf(value: Value | undefined): Record<string, string> {
   if (!value) return {};
   const texts = valuesIn(value.subarray(4), value.readInt32BE(0) * 2).map(textOf);

@@ -4,22 +4,23 @@ import { quoted, textIn } from './cql.ts';
 import { type Login, type Session, textOf } from './session.ts';
 
 /**
- * Who may come to Cassandra. It begins with a superuser whose password everybody knows. Quorate makes one of its own, and ends that.
+ * Role management. Cassandra starts with a superuser whose password is public, so Quorate creates its own and disables
+ * that one.
  *
- * Which password a user was told last stands in the database: `app:VERSION` is a role that nobody can come as.
+ * A marker role without login, such as `app:VERSION`, records each user's password version.
  */
 
 export const firstUser: Login = { name: 'cassandra', password: 'cassandra' };
 export const ownUser = 'quorate';
 
 /**
- * Each member has a copy of who may come, and asks nobody else. So whoever runs lets users in, and who joins gets its copy first. More
- * copies than members need no change when there are more members. Cassandra asks most copies for its first user alone: so that one can
- * never come back.
+ * Replicates `system_auth` to every member, so that any running member authenticates locally and a joining member
+ * receives the roles first. A factor above the cluster size needs no change on scale-out. Cassandra reads only the
+ * default superuser at QUORUM, so that user can never log in again.
  */
 const copies = 50;
 
-/** Of the replication of `system_auth`. */
+/** `copied` is the replication factor of `system_auth`. */
 export const isGuarded = (copied: number): boolean => copied >= copies;
 
 const rolesIn = async ({ query }: Session): Promise<string[]> =>
@@ -29,22 +30,22 @@ const rolesIn = async ({ query }: Session): Promise<string[]> =>
 const markerIn = (role: string): string[] | undefined =>
   /^([a-z][a-z0-9_]*):([0-9a-f]{12})$/.exec(role)?.slice(1);
 
-/** By the name of each user, which password it was told last. */
+/** The password version of each user. */
 export const usersIn = async (session: Session): Promise<Record<string, string>> =>
   Object.fromEntries((await rolesIn(session)).map(markerIn).filter((marker) => marker !== undefined));
 
-/** It may be there with an older password. */
+/** The role may exist with an older password. */
 export async function makeOwnUser({ query }: Session, password: string): Promise<void> {
   await query(`CREATE ROLE IF NOT EXISTS ${ownUser} WITH SUPERUSER = true AND LOGIN = true`);
   await query(`ALTER ROLE ${ownUser} WITH PASSWORD = ${textIn(password)}`);
 }
 
-/** Each part may be done again. The last one tells that all are done. */
+/** Every statement is idempotent. The last one marks completion. */
 export async function endFirstUser(session: Session): Promise<void> {
   const { query } = session;
   await query(`ALTER ROLE ${firstUser.name} WITH SUPERUSER = false AND LOGIN = false`);
   const roles = await rolesIn(session);
-  // Whoever is there before the first application has come by the password that everybody knows.
+  // Any role that predates the application user was created with the default password.
   const strangers = roles.filter((role) => role !== firstUser.name && role !== ownUser);
   if (!roles.some((role) => role.startsWith(`${app}:`)))
     for (const role of strangers) await query(`DROP ROLE ${quoted(role)}`);
@@ -69,7 +70,7 @@ export function accessKeeper(inSession: (run: (session: Session) => Promise<void
         await query(`CREATE ROLE IF NOT EXISTS ${quoted(told)}`);
         await drop(session, (role) => markerIn(role)?.[0] === name && role !== told);
       }),
-    // Keyspaces belong to who makes them.
+    // A keyspace belongs to the user who creates it.
     keepDatabase: async () => undefined,
     endUser: (name) =>
       inSession((session) => drop(session, (role) => role === name || markerIn(role)?.[0] === name)),

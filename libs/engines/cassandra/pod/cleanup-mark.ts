@@ -1,6 +1,6 @@
 /**
- * Cassandra tells only `nodetool` that a cleanup has ended. So the pod leaves a mark in a setting that means nothing in one data center.
- * The mark is the number of the member that has joined, plus a speed that nobody sets, in MiB/s.
+ * Cassandra reports the end of a cleanup only to `nodetool`. So the pod records it in a setting that has no effect in a
+ * single data center. The value is the joined member's number plus an unrealistic throughput in MiB/s.
  */
 export const markSetting = 'entire_sstable_inter_dc_stream_throughput_outbound';
 export const leaveMark = 'setinterdcstreamthroughput --entire-sstable-throughput';

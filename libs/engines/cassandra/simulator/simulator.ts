@@ -9,22 +9,21 @@ import { markOf } from '../pod/cleanup-mark.ts';
 import { isHeard, modeIn } from '../tls.ts';
 
 /**
- * Cassandra in small, for simulated worlds: who has a place in the ring, which parts of the data each has, and what becomes of writes.
- * Clients write all the time to most copies of every part, and know what was confirmed.
+ * Simulates Cassandra: ring membership, range ownership and writes. Clients write continuously to every range at
+ * QUORUM, and track acknowledgements.
  */
 
-/** What a member keeps on its volume. */
+/** The state on a member's volume. */
 interface Data {
   id: string;
-  /** It has a place in the ring, or had one. */
   state: 'joining' | 'joined' | 'left';
-  /** The address of the lost member whose place it takes. */
+  /** The address of the dead node that it replaces. */
   replaces: string;
-  /** The numbers of the writes that it has, by the part of the data. */
+  /** Write sequence numbers, by range. */
   parts: Record<string, number[]>;
-  /** By the name of each user, which password it was told last; absent while anybody can come. */
+  /** The password version of each user. Absent while the default superuser is enabled. */
   users?: Record<string, string>;
-  /** What it compares with others now, and since when. */
+  /** The running repair. */
   repair?: { ticks: number; keyspaces: string[] };
   repaired?: Record<string, number>;
   cleanedAfter?: number;
@@ -38,17 +37,17 @@ interface Server {
 
 export interface CassandraLikeness extends FamiliarLikeness<CassandraSaid> {
   connect: Connect;
-  /** Clients may make more. */
+  /** Clients may create more. */
   keyspaces: string[];
-  /** Confirmed writes that none has any more who is to have them. */
+  /** Includes acknowledged writes that no current replica has. */
   violations: string[];
-  /** The ring has these members and no other. */
+  /** The ring has exactly these members. */
   isWhole(members: string[]): boolean;
-  /** These may come to whoever runs, and nobody else. */
+  /** Every running member has exactly these users. */
   lets(users: string[]): boolean;
-  /** All who have a place in the ring have their data on volumes that stay. */
+  /** Every ring member's data is on a surviving volume. */
   isRecoverable(): boolean;
-  /** Every confirmed write is on some volume. */
+  /** Every acknowledged write is on some volume. */
   hasAllData(): boolean;
 }
 
@@ -59,7 +58,7 @@ const versionOf = ({ image }: Process): string => image.split(':').at(-1) ?? '';
 
 const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | undefined;
 
-/** As a hash does it: any order will do that is another one for each part. */
+/** Any hash works that orders members differently for each range. */
 function rank(part: string, id: string): number {
   let hash = 7;
   for (const character of part + id) hash = (hash * 31 + character.charCodeAt(0)) % 1_000_003;
@@ -68,14 +67,14 @@ function rank(part: string, id: string): number {
 
 const repairTicks = 3;
 
-/** `now`: later than whatever it is compared with, if absent. */
+/** `now` defaults to the far future. */
 export function cassandraLikeness(
   disks?: () => Map<string, Disk>,
   now = () => Number.MAX_SAFE_INTEGER,
 ): CassandraLikeness {
   let servers: Server[] = [];
   let given = 0;
-  /** The ids that have a place, and where each was last. All know it alike. */
+  /** The last address of each host ID. All members share this view. */
   const ring = new Map<string, string>();
   const racks = new Map<string, string>();
   const confirmed = new Map<string, Set<number>>(parts.map((part) => [part, new Set()]));
@@ -88,7 +87,7 @@ export function cassandraLikeness(
   const ownersOf = (part: string, ids = [...ring.keys()]) =>
     ids.sort((a, b) => rank(part, a) - rank(part, b)).slice(0, copies);
 
-  /** Whoever is to have a part gets what any other of them has. `ids` had it before. */
+  /** Syncs each range among its replicas. `before` is the previous ring. */
   function spread(before: string[]): void {
     for (const part of parts) {
       const known = new Set(
@@ -98,55 +97,55 @@ export function cassandraLikeness(
       );
       const owners = ownersOf(part);
       const isOwned = joined().some(({ data }) => owners.includes(data.id));
-      // What a member has given away goes, as `nodetool cleanup` does it.
+      // Drop ranges that the member no longer owns, as `nodetool cleanup` does.
       for (const { data } of joined())
         if (owners.includes(data.id)) data.parts[part] = [...known];
         else if (isOwned) delete data.parts[part];
     }
   }
 
-  /** The ring changes, and data moves before anybody counts on it. */
+  /** Changes the ring and streams the data in one step. */
   function change(by: () => void): void {
     const before = [...ring.keys()];
     by();
     spread(before);
   }
 
-  /** Two that run must always hear each other, however far they have come to speak TLS. */
+  /** Running members must stay connected at every stage of a TLS migration. */
   function judgeTls(): void {
     for (const { process } of joined())
       for (const { process: other } of joined())
         if (!isHeard(versionOf(process), modeIn(process.settings), modeIn(other.settings)))
-          violations.push(`${other.name} does not hear ${process.name}`);
+          violations.push(`${other.name} rejects connections from ${process.name}`);
   }
 
   const areAllUp = () => joined().length === ring.size;
 
-  /** Data moves between members of one version alone. */
+  /** Streaming requires the same minor version. */
   const areAlike = (...more: Server[]) =>
     new Set([...joined(), ...more].map(({ process }) => minorOf(versionOf(process)))).size === 1;
 
   function join(server: Server): void {
     const { data, process, begins } = server;
-    // Nobody tells it of any other.
+    // With no peer up, it starts a new ring.
     if (begins && joined().length === 0) ring.clear();
     const [known] = joined();
     const [replaced] = [...ring].find(([, ip]) => ip === data.replaces) ?? [];
     const mayJoin = replaced === undefined ? areAllUp() && (ring.size > 0 || begins) : joined().length > 0;
     if (!mayJoin || !areAlike(server)) return;
     if (replaced !== undefined && racks.get(replaced) !== racks.get(data.id))
-      violations.push(`${process.name} takes a place in another rack`);
+      violations.push(`${process.name} replaces a node in another rack`);
     change(() => {
       if (replaced !== undefined) ring.delete(replaced);
       ring.set(data.id, process.ip);
       data.state = 'joined';
     });
     if (!known) return;
-    if (!known.data.users) violations.push(`${process.name} joins while anybody can come`);
+    if (!known.data.users) violations.push(`${process.name} joins while the default superuser is enabled`);
     data.users = { ...known.data.users };
   }
 
-  /** Whoever is away hears of it later. */
+  /** Includes members that are down, which would catch up later. */
   function tellUsers(change: (users: Record<string, string>) => void): void {
     const all = new Set([...kept(), ...servers.map(({ data }) => data)]);
     for (const data of all) {
@@ -156,7 +155,7 @@ export function cassandraLikeness(
     }
   }
 
-  /** Again and again, as long as it is told to. What comes meanwhile has to wait for the next time. */
+  /** Repeats while the command is set. New keyspaces wait for the next run. */
   function repair(data: Data, told = ''): void {
     if (!told.startsWith('repair')) {
       delete data.repair;
@@ -182,7 +181,7 @@ export function cassandraLikeness(
     if (what === 'decommission' && data.state === 'joined' && areAllUp() && ring.size > 1) {
       const before = [...ring.keys()];
       ring.delete(data.id);
-      // It is still there to give away what it has.
+      // It streams its data before it leaves.
       for (const part of parts)
         for (const other of joined())
           if (ownersOf(part).includes(other.data.id) && ownersOf(part, before).includes(data.id))
@@ -205,7 +204,7 @@ export function cassandraLikeness(
 
   function judge(part: string): void {
     const owners = ownersOf(part);
-    // Who runs has it, also on a volume that goes with its pod.
+    // A running member has its data even if its volume is terminating.
     const has = new Set(
       [...kept(), ...servers.map(({ data }) => data)]
         .filter(({ id }) => owners.includes(id))
@@ -214,10 +213,10 @@ export function cassandraLikeness(
     const anywhere = new Set(kept().flatMap((data) => data.parts[part] ?? []));
     const all = confirmed.get(part) ?? new Set();
     const missing = [...all].filter((number) => !has.has(number));
-    // What no volume has any more is nobody's fault, and not to be found again.
+    // A write that survives on no volume is unrecoverable, and not a violation.
     for (const number of missing) all.delete(number);
     const lost = missing.filter((number) => anywhere.has(number));
-    if (lost.length > 0) violations.push(`nobody who is to have part ${part} has ${lost.join()} of it`);
+    if (lost.length > 0) violations.push(`no replica of range ${part} has the writes ${lost.join()}`);
   }
 
   return {
@@ -246,7 +245,7 @@ export function cassandraLikeness(
       const data = dataOf(process.disk) as Data;
       if (replaces) data.replaces = replaces;
       delete data.cleanedAfter;
-      if ((racks.get(data.id) ?? rack) !== rack) violations.push(`${process.name} begins in another rack`);
+      if ((racks.get(data.id) ?? rack) !== rack) violations.push(`${process.name} starts in another rack`);
       racks.set(data.id, rack);
       if (data.state === 'left') return 'This node was decommissioned and will not rejoin the ring';
       if (data.state === 'joined') ring.set(data.id, process.ip);

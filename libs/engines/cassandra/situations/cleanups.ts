@@ -6,11 +6,11 @@ import { command } from './command.ts';
 import { repairing } from './repairs.ts';
 
 /**
- * Members keep what they have given to one that joined, until they clean up. That takes room. And a row that was deleted meanwhile comes
- * back if its part of the ring returns to them. So they clean up before anybody leaves.
+ * After a join, members keep the ranges that they no longer own until a cleanup. That wastes disk space, and can
+ * resurrect deleted rows if a range returns to them. So cleanup runs before any decommission.
  */
 
-/** What to note when a member is first seen in the ring. Nobody gives anything away while all have all data. */
+/** The cleanup to schedule when a new member appears. None is needed while every member owns all data. */
 export function cleanupDue(world: World): Pick<Notes, 'cleanup'> {
   const { ring, notes } = world;
   const joined = ring.members.filter(({ name }) => notes?.places?.[name] === undefined);
@@ -21,7 +21,10 @@ export function cleanupDue(world: World): Pick<Notes, 'cleanup'> {
   return { cleanup: { after: Math.max(...joined.map(({ name }) => numberIn(world, name))), done: 0 } };
 }
 
-/** One after another, when all have joined. A program in its pod does it, and begins again whenever it was cut off. */
+/**
+ * Runs on one member at a time, after all have joined. A script in the pod runs the cleanup and restarts it if
+ * interrupted.
+ */
 export const cleaningUp: Situation<World> = {
   reason: 'CleaningUp',
   decide(world) {
@@ -34,27 +37,27 @@ export const cleaningUp: Situation<World> = {
       .sort((a, b) => a.number - b.number);
     const member = older.find(({ number }) => number > cleanup.done);
     if (!member) {
-      const why = 'all members have dropped what they gave away';
+      const why = 'cleanup has finished on all members';
       return { message: why, steps: [recordNotes(world, rest, why)], requeueAfterMs: 100 };
     }
     const { name, number, pod, said } = member;
-    // All cleanups together may take days, and repairs cannot wait for that. A pod is told one thing at a time.
+    // Cleanups can take days in total, so repairs take priority. A pod runs one command at a time.
     const repair = repairing.decide(world);
     if (repair?.steps?.length || repair?.about?.includes(name)) return repair;
     if (said.cleanedAfter === cleanup.after) {
-      const why = `${name}: has dropped what it gave away`;
+      const why = `${name}: cleanup has finished`;
       const { steps = [] } = command(pod, '', why);
       const noted = recordNotes(world, { ...rest, cleanup: { ...cleanup, done: number } }, why);
       return { message: why, steps: [...steps, noted], requeueAfterMs: 100 };
     }
     const turn = `member ${older.indexOf(member) + 1} of ${older.length}`;
     const far = said.cleaning
-      ? `; ${said.cleaning.percent}% of a file of ${said.cleaning.table}`
-      : '. If that stays so, its log says why';
+      ? `; ${said.cleaning.percent}% of an SSTable of ${said.cleaning.table}`
+      : '. If no progress appears, check its log';
     return command(
       pod,
       `cleanup ${markOf(cleanup.after)}`,
-      `${name}: drops what it gave away, ${turn}${far}`,
+      `${name}: running nodetool cleanup, ${turn}${far}`,
     );
   },
 };

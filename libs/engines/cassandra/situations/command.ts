@@ -2,8 +2,7 @@ import type { Decided, PodFact } from '../../../members/index.ts';
 import type { Command } from '../steps/index.ts';
 
 /**
- * Has a program in this pod tell Cassandra something, once, and waits for what comes of it. That may take hours, and goes on whatever
- * becomes of us.
+ * Has the pod run a `nodetool` command, and waits. The command can take hours, and continues even if Quorate is down.
  */
 export function command(pod: PodFact, words: string, why: string): Decided {
   const { name, uid } = pod;

@@ -22,32 +22,32 @@ import {
 } from '../topology.ts';
 import { command } from './command.ts';
 
-/** Members that are away, and those whose data is gone. */
+/** Recovery of unavailable and lost members. */
 
-/** Members without data would begin a ring of their own; and whoever was joining finds nobody to join. */
+/** Empty members would start a new ring, and a joining member has no ring to join. */
 export const allLost: Situation<World> = {
   reason: 'AllLost',
   decide(world) {
     const { ring, notes } = world;
     const places = Object.entries(notes?.places ?? {});
-    // Whoever is to take the place of a lost member has nothing yet. Right after the cluster has begun, no place is noted.
+    // A pending replacement has no data yet. Right after bootstrap, no host IDs are stored.
     const joined = places.filter(([, { replaces }]) => replaces === undefined).map(([name]) => name);
     const names = places.length > 0 ? joined.sort() : wantedNames(world);
     if (ring.members.length > 0 || names.some((name) => hasData(world, name))) return undefined;
-    const evidence = `no member that had data has a pod or a claim${joined.length > 0 ? `: ${joined.join(', ')}` : ''}`;
+    const evidence = `no member that had data has a pod or a PVC${joined.length > 0 ? `: ${joined.join(', ')}` : ''}`;
     return {
       message: evidence,
       blocked: {
-        rule: 'no member begins where those that had the data are all gone: new ones would begin without it',
+        rule: 'no member is created after all members with data are lost: the cluster would start empty',
         evidence,
-        action: 'bring the volumes back; or delete the resource, and create it again',
+        action: 'restore the volumes; or delete and recreate the resource',
       },
       requeueAfterMs: 10_000,
     };
   },
 };
 
-/** It has its data, and its place. One that never joined goes on with that, and still takes the place that it was to take. */
+/** Recreates missing pods on their PVCs. A member that had not joined resumes its bootstrap or replacement. */
 export const returning: Situation<World> = {
   reason: 'Returning',
   decide(world) {
@@ -57,7 +57,7 @@ export const returning: Situation<World> = {
       (number) => !world.pods.some(({ name }) => numberIn(world, name) === number),
     );
     if (missing.length === 0) return undefined;
-    const why = 'its claim keeps its data, so it returns';
+    const why = 'recreating on the existing PVC';
     return {
       message: `${missing.length} members have no pod: ${why}`,
       steps: missing.flatMap((number) => {
@@ -71,8 +71,8 @@ export const returning: Situation<World> = {
 };
 
 /**
- * Nobody can join while a member is away, and this one never comes back. So whoever is joining makes room for its successor. So does one
- * that is not wanted any more: it may never find a node.
+ * No member can join while another is dead, so the joining member is deleted to let the replacement go first. A surplus
+ * joining member is deleted too, because it may never be scheduled.
  */
 export const joinerHeldUp: Situation<World> = {
   reason: 'JoinerHeldUp',
@@ -84,14 +84,14 @@ export const joinerHeldUp: Situation<World> = {
         !deleting && notes?.places?.[name] === undefined && !ring.members.some((each) => each.name === name),
     );
     if (!joiner || (!lost && !isRackOverfull(world, joiner.name))) return undefined;
-    // It may have joined a moment ago, and have copies that nobody else has.
+    // It may have just joined, and hold the only replica of some data.
     const places = Object.values(notes?.places ?? {}).map(({ id }) => id);
     const known = ring.members.flatMap(({ said }) => Object.keys(said.peers));
     const isJoined = ({ said }: Member) => !places.includes(said.id);
     if (known.some((id) => !places.includes(id)) || ring.members.some(isJoined)) return undefined;
     const why = lost
-      ? `${joiner.name}: it cannot join, because ${lost.name ?? lost.ip} has lost its data`
-      : `${joiner.name}: has not joined, and is not wanted any more`;
+      ? `${joiner.name}: cannot join, because ${lost.name ?? lost.ip} has lost its data`
+      : `${joiner.name}: has not joined, and is no longer needed`;
     const claim = claimOfPod(world, joiner);
     return {
       message: why,
@@ -101,11 +101,11 @@ export const joinerHeldUp: Situation<World> = {
   },
 };
 
-/** Members of different versions do not understand each other well enough to move data. A new one gets the version of before. */
+/** Streaming does not work across versions, and a new member gets the previous version. */
 const isMixed = ({ pods, template }: World): boolean =>
   pods.some(({ version }) => minorOf(version) !== minorOf(template.version));
 
-/** For the same reason, nobody gets another version while one is joining: it could not join any more. */
+/** For the same reason, no version changes while a member is joining. */
 export const correcting: Situation<World> = {
   reason: correctingDown.reason,
   decide(world) {
@@ -120,7 +120,7 @@ export const correcting: Situation<World> = {
   },
 };
 
-/** Its successor gets the same part of the data from those that have copies. It is in the same rack. */
+/** Replaces a dead node in the same rack. The replacement streams the same ranges from the other replicas. */
 export const placeTaken: Situation<World> = {
   reason: 'PlaceTaken',
   decide(world) {
@@ -133,7 +133,7 @@ export const placeTaken: Situation<World> = {
     const next = highestNumber(world) + 1;
     const name = memberName(world.cluster.name, next);
     const who = lost.name ?? lost.ip;
-    const why = `${name}: takes the place of ${who}, whose data is gone`;
+    const why = `${name}: replacing ${who}, whose data is lost`;
     const places = { ...notes.places, [name]: { id: lost.id, replaces: lost.ip } };
     if (lost.name !== undefined) delete places[lost.name];
     const start: Start = { peers: numbers, replaces: lost.ip };
@@ -148,14 +148,14 @@ export const placeTaken: Situation<World> = {
   },
 };
 
-/** Nobody is wanted in its place, so the others take over its part of the data. */
+/** Removes a dead node that needs no replacement. */
 export const placeGivenUp: Situation<World> = {
   reason: 'PlaceGivenUp',
   decide(world) {
     const [lost] = world.ring.lost;
     const [member] = world.ring.members;
     if (!lost || !member || isMixed(world)) return undefined;
-    const why = `${lost.name ?? lost.ip}: its data is gone, and nobody is wanted in its place, so the others take over its part${sentSoFar(world.ring)}; if that lasts for hours, kubectl -n ${world.cluster.namespace} delete pod ${member.name}, and it begins anew`;
+    const why = `${lost.name ?? lost.ip}: its data is lost and no replacement is needed; running nodetool removenode${sentSoFar(world.ring)}; if it hangs for hours, restart it: kubectl -n ${world.cluster.namespace} delete pod ${member.name}`;
     return command(member.pod, `removenode ${lost.id}`, why);
   },
 };

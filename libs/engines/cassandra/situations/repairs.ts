@@ -6,29 +6,32 @@ import { type Member, numberIn, numbersIn, type World } from '../topology.ts';
 import { command } from './command.ts';
 
 /**
- * Members compare what they have with the others, one after another. What was deleted while one of them was away comes back where that is
- * not done in time (`gc_grace_seconds`, ten days). A program in its pod does it, and begins again whenever it was cut off.
+ * Scheduled repairs, one member at a time. Without a repair within `gc_grace_seconds` (ten days), rows deleted while a
+ * member was down can reappear. A script in the pod runs the repair and restarts it if interrupted.
  */
 
-/** Of the parts of the data that a member has first; all members together have all. */
+/** The primary ranges of all members together cover the ring. */
 const repair = 'repair -full -pr';
 
 type Repair = NonNullable<Notes['repair']>;
 
-/** How long a member has until it is the turn of the next one, in milliseconds; `undefined` where a person sees to repairs. */
+/** The length of each member's repair window. `undefined` if no repairs are scheduled. */
 function turnMs(world: World): number | undefined {
   const everyMs = durationMs(String(world.spec.repairEvery)) ?? 0;
   const members = numbersIn(world).length;
   return everyMs === 0 || members < 2 ? undefined : everyMs / members;
 }
 
-/** However often members are to be repaired, nobody is late before, in milliseconds. */
+/** A repair never counts as late before this, however short the interval. */
 const leastMs = 3_600_000;
 
 const isLate = (world: World, sinceMs: number): boolean =>
   world.nowMs > sinceMs + Math.max(leastMs, turnMs(world) ?? 0);
 
-/** One that lies ahead was noted by a clock that was wrong. Whoever was at it may have left. */
+/**
+ * Due immediately if the stored time is in the future (a wrong clock), or the last repair is unfinished (its member may
+ * have left).
+ */
 function dueMs(world: World): number | undefined {
   const { notes, resource, nowMs } = world;
   const ms = turnMs(world);
@@ -43,7 +46,7 @@ function nextOf(world: World): Member | undefined {
   return members.find(({ name }) => numberIn(world, name) > last) ?? members[0];
 }
 
-/** Who is at it, and how far. Clocks may differ, and its last time was long before. */
+/** The running repair and its progress. Half a window allows for clock skew, and still excludes the previous run. */
 function underWay(world: World) {
   const { notes, ring } = world;
   const { repair: last } = notes ?? {};
@@ -72,20 +75,20 @@ export const repairing: Situation<World> = {
       const { name } = member;
       const isOff = turnMs(world) === undefined;
       const isOver = isDone || isOff || isLate(world, last.atMs);
-      if (!isOver) return command(member.pod, repair, `${name}: ${far} are repaired`);
+      if (!isOver) return command(member.pod, repair, `${name}: repaired ${far}`);
       const others = late.filter((each) => each !== name);
       const [why, stillLate] = isOff
-        ? [`${name}: is not to be repaired any more`, []]
+        ? [`${name}: scheduled repairs are now disabled`, []]
         : isDone
-          ? [`${name}: is repaired`, others]
-          : [`${name}: ${far} are repaired, and its turn is over`, [...others, name]];
+          ? [`${name}: repair has finished`, others]
+          : [`${name}: its repair window ended after ${far}`, [...others, name]];
       const { steps = [] } = command(member.pod, '', why);
       const noted = note({ ...last, isOver, late: stillLate }, why);
       return { message: why, steps: [...steps, noted], requeueAfterMs: 500 };
     }
     const next = nextOf(world);
     if (!next || (dueMs(world) ?? Number.POSITIVE_INFINITY) > nowMs) return undefined;
-    const why = `${next.name}: it is its turn to be repaired`;
+    const why = `${next.name}: starting its scheduled repair`;
     return {
       message: why,
       steps: [note({ name: next.name, atMs: nowMs, late }, why)],
@@ -105,7 +108,6 @@ export const wellUntilRepair: Situation<World> = {
   },
 };
 
-/** How far it is, for people. */
 export function repaired(world: World): Condition[] {
   const due = dueMs(world);
   const says = (status: Condition['status'], reason: string, message: string): Condition[] => [
@@ -114,19 +116,23 @@ export function repaired(world: World): Condition[] {
   const textOf = (ms: number) => new Date(ms).toISOString();
   const last = world.notes?.repair;
   if (due !== undefined && last && !last.isOver) {
-    const { far = 'does not answer' } = underWay(world) ?? {};
+    const { far = 'does not respond' } = underWay(world) ?? {};
     return says('False', 'Repairing', `${last.name}: ${far} since ${textOf(last.atMs)}`);
   }
-  // The successor of a lost member repairs out of turn, and so may a person.
+  // Unscheduled repairs, run manually or by a replacement member.
   const others = world.ring.members.flatMap((each) => atWork(each).map((far) => `${each.name}: ${far}`));
   if (others.length > 0) return says('False', 'Repairing', others.join('; '));
-  // A condition that is left out stays as it was.
-  if (numbersIn(world).length < 2) return says('True', 'NotDue', 'one member has nobody to compare with');
+  // An omitted condition would keep its old value.
+  if (numbersIn(world).length < 2) return says('True', 'NotDue', 'a single member needs no repair');
   if (due === undefined) return says('Unknown', 'NotScheduled', 'repairEvery is 0');
   if (isLate(world, due))
-    return says('False', 'Late', `the next turn was due at ${textOf(due)}, and something else comes first`);
+    return says('False', 'Late', `the next repair was due at ${textOf(due)}, but other work has priority`);
   if (last?.late?.length)
-    return says('False', 'Late', `not done in its turn, as its log says: ${last.late.join(', ')}`);
-  if (!last) return says('True', 'NotDue', `the first turn is due at ${textOf(due)}`);
-  return says('True', 'InTurn', `the last was ${last.name}, begun at ${textOf(last.atMs)}`);
+    return says(
+      'False',
+      'Late',
+      `repair did not finish within its window; check the log of: ${last.late.join(', ')}`,
+    );
+  if (!last) return says('True', 'NotDue', `the first repair is due at ${textOf(due)}`);
+  return says('True', 'InTurn', `the last repair started on ${last.name} at ${textOf(last.atMs)}`);
 }

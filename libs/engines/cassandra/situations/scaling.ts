@@ -13,12 +13,12 @@ import { cleanupDue } from './cleanups.ts';
 import { command } from './command.ts';
 import { repairing } from './repairs.ts';
 
-/** Who has a place in the ring. One joins or leaves at a time. */
+/** Ring membership changes, one member at a time. */
 
-/** `--force`: also below the number of copies that Cassandra's own keyspaces have. Those of users are looked at here. */
+/** `--force` ignores the replication factor of system keyspaces. User keyspaces are checked here. */
 const decommission = 'decommission --force';
 
-/** A member that is lost cannot say which place was its own. */
+/** Stores host IDs in advance, because a lost member cannot report its own. */
 export const ringNoted: Situation<World> = {
   reason: 'RingNoted',
   decide(world) {
@@ -36,12 +36,12 @@ export const ringNoted: Situation<World> = {
     const isLeaving = leaver !== undefined && hasData(world, leaver);
     const now: Notes = { ...rest, places, ...cleanupDue(world), ...(isLeaving && { leaving: leaver }) };
     if (isDeepStrictEqual(now, notes)) return undefined;
-    const why = `${Object.keys(places).sort().join(', ')}: have a place in the ring`;
+    const why = `recording the ring members: ${Object.keys(places).sort().join(', ')}`;
     return { message: why, steps: [recordNotes(world, now, why)], requeueAfterMs: 100 };
   },
 };
 
-/** Not while members run different versions: they may not understand each other well enough to move data. */
+/** Waits while versions are mixed, because streaming may fail across versions. */
 export const growing: Situation<World> = {
   reason: 'Growing',
   decide(world) {
@@ -51,7 +51,7 @@ export const growing: Situation<World> = {
     if (lacking.length === 0 || pods.some(({ version }) => version !== wantedVersion)) return undefined;
     const next = highestNumber(world) + 1;
     const [rack] = lacking;
-    const why = `${numbers.length} members, ${template.members} wanted${rack ? `; rack ${rack} lacks one` : ''}`;
+    const why = `${numbers.length} members, ${template.members} desired${rack ? `; rack ${rack} needs one more` : ''}`;
     return {
       message: why,
       steps: [
@@ -63,7 +63,7 @@ export const growing: Situation<World> = {
   },
 };
 
-/** It answers nobody until it has its data. So those that send it tell how far it is. */
+/** A joining member does not respond until it has its data, so progress comes from the senders. */
 export const joining: Situation<World> = {
   reason: 'Joining',
   decide(world) {
@@ -73,12 +73,14 @@ export const joining: Situation<World> = {
     if (!pod || isDown(pod)) return undefined;
     const place = world.notes?.places?.[name];
     if (place && place.replaces === undefined) return undefined;
-    const what = place ? 'gets the data of the member whose place it takes' : 'gets its part of the data';
+    const what = place ? 'streaming data to replace a lost member' : 'streaming data to join the ring';
     return { message: `${name}: ${what}${sentSoFar(world.ring)}`, about: [name], requeueAfterMs: 5000 };
   },
 };
 
-/** The last one that is too many in its rack. That is noted before it is told so: nobody can stop it then. */
+/**
+ * Picks the newest surplus member of its rack. The choice is stored first, because a decommission cannot be cancelled.
+ */
 export const leaving: Situation<World> = {
   reason: 'Leaving',
   decide(world) {
@@ -87,7 +89,7 @@ export const leaving: Situation<World> = {
     const last = ring.members.find(({ name }) => numberIn(world, name) === surplus.at(-1));
     const left = ring.members.length - 1;
     if (!notes || !last || left < template.members) return undefined;
-    const why = `${last.name}: ${left + 1} members, ${template.members} wanted, so the others get its part of the data`;
+    const why = `${last.name}: ${left + 1} members, ${template.members} desired; decommissioning it`;
     const [most] = ring.members
       .flatMap(({ said }) => said.mostCopied ?? [])
       .sort((a, b) => b.copies - a.copies);
@@ -95,22 +97,22 @@ export const leaving: Situation<World> = {
       const steps = [recordNotes(world, { ...notes, leaving: last.name }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
     }
-    const evidence = `keyspace ${most.keyspace} has ${most.copies} copies of all data, and ${left} members would be left for them`;
+    const evidence = `keyspace ${most.keyspace} has replication factor ${most.copies}, but only ${left} members would remain`;
     return {
       message: `${last.name}: ${evidence}`,
       blocked: {
-        rule: 'no member leaves whose copies of data nobody can take',
+        rule: 'a member is not decommissioned unless other members can take its replicas',
         evidence,
         action: `set spec.members to ${most.copies} or more; or lower the replication factor with ALTER KEYSPACE`,
       },
-      // It may stay so for long.
+      // This can stay blocked for long, so repairs continue.
       steps: repairing.decide(world)?.steps ?? [],
       requeueAfterMs: 10_000,
     };
   },
 };
 
-/** In the end it does not answer any more. When the others know no place of it, it goes with its volume. */
+/** A decommissioned member stops responding. Its pod and PVC are deleted once no peer lists it in the ring. */
 export const left: Situation<World> = {
   reason: 'Left',
   decide(world) {
@@ -124,23 +126,23 @@ export const left: Situation<World> = {
     const isHeldUp = ring.lost.length > 0;
     const isWanted = !isRackOverfull(world, pod.name);
     if (notes && answers && (isHeldUp || isWanted) && others.every(({ said }) => id in said.peers)) {
-      const because = isHeldUp ? 'another member has lost its data first' : 'it is wanted again';
-      const why = `${pod.name}: stays, because ${because}`;
-      // Only another start ends what it was told.
+      const because = isHeldUp ? 'another member has lost its data' : 'the spec needs it again';
+      const why = `${pod.name}: cancelling the decommission, because ${because}`;
+      // Only a restart aborts the command.
       const args: Left = { left: { ...evidence, stays: true } };
       const { leaving: _, ...rest } = notes;
       return {
         message: why,
         steps: [
           { ...deletePod(pod, why, args), disruptive: true },
-          recordNotes(world, rest, `${why}: noted`),
+          recordNotes(world, rest, `${why}; updating the stored state`),
         ],
         requeueAfterMs: 500,
       };
     }
     if (answers || others.length === 0 || others.some(({ said }) => id in said.peers))
-      return command(pod, decommission, `${pod.name}: the others get its part of the data${sentSoFar(ring)}`);
-    const why = `${pod.name}: the others have its part of the data`;
+      return command(pod, decommission, `${pod.name}: decommissioning${sentSoFar(ring)}`);
+    const why = `${pod.name}: decommissioned`;
     return { message: why, steps: dismiss(world, pod, why, { left: evidence }), requeueAfterMs: 500 };
   },
 };

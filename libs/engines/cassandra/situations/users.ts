@@ -5,24 +5,22 @@ import { app } from '../resource.ts';
 import type { Place, SetPassword } from '../steps/index.ts';
 import type { Member, World } from '../topology.ts';
 
-/** Who may come to the members. */
-
 const versionIn = ({ facts: { password } }: World) => (password?.ok ? password.value?.version : undefined);
 
 function setPassword({ name, ip }: Member, version: string): Step {
   const args: SetPassword = { ip, version };
-  const why = `applications come as "${app}", with the password of now`;
+  const why = `setting the current password for user "${app}"`;
   return { step: 'setPassword', subject: name, why, args };
 }
 
-/** No client is led to the first member before, and nobody joins it. */
+/** Runs before the first member gets clients or peers. */
 export const guarding: Situation<World> = {
   reason: 'Guarding',
   decide(world) {
     const open = world.ring.members.find(({ said }) => said.users === undefined);
     const version = versionIn(world);
     if (!open || version === undefined) return undefined;
-    const why = `${open.name}: lets nobody in any more by the password that Cassandra begins with`;
+    const why = `${open.name}: disabling the default superuser`;
     const args: Place = { ip: open.ip };
     const guard: Step = { step: 'guard', subject: open.name, why, args };
     return { message: why, steps: [guard, setPassword(open, version)], requeueAfterMs: 200 };

@@ -11,34 +11,30 @@ import type { CassandraMember, Connect } from '../client/client.ts';
 import { app } from '../resource.ts';
 import { cassandraRules } from '../rules.ts';
 
-/** Steps that are about the ring. */
-
 export interface Command {
   name: string;
   uid: string;
-  /** In the words of `nodetool`. */
+  /** `nodetool` arguments. */
   command: string;
 }
 
-/** What the others must say right before a member is taken away: that it has no place in the ring any more, or still has it. */
+/** Checked with the peers right before a member is deleted: it has left the ring or, with `stays`, is still in it. */
 export interface Left {
   left?: { id: string; others: string[]; stays?: true };
 }
 
-/** Where a member is spoken to. */
 export interface Place {
   ip: string;
 }
 
 export interface SetPassword extends Place {
-  /** Of the Secret that has it. */
+  /** The version of the password Secret. */
   version: string;
 }
 
 const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
 const done: StepOutcome = { outcome: 'done' };
 
-/** How long one member may take to answer, in milliseconds. */
 const timeoutMs = 10_000;
 
 export function cassandraSteps(connect: Connect): Record<string, StepAction> {
@@ -53,7 +49,7 @@ export function cassandraSteps(connect: Connect): Record<string, StepAction> {
       for (const ip of left?.others ?? []) {
         const { peers } = await at({ ip }, context).look();
         if (left && left.id in peers !== (left.stays === true))
-          return moved(left.stays ? 'it has left the ring' : 'it has its place in the ring');
+          return moved(left.stays ? 'the member has left the ring' : 'the member is still in the ring');
       }
       return action?.(args, context) ?? moved('there is no such step');
     };
@@ -77,7 +73,7 @@ export function cassandraSteps(connect: Connect): Record<string, StepAction> {
       return done;
     },
 
-    /** Another password is for `setPassword`, and nothing else is taken here. */
+    /** The only online change is the password, which `setPassword` applies. */
     takeConfig: takeConfig(async () => undefined),
 
     async changeAccess(args: Place & AccessChange, context) {
