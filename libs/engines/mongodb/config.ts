@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import { sortedJson } from '../../reconciler/digest.ts';
 
-/** `spec.config`: MongoDB's own settings, as its configuration file has them. Pure. */
+/** Validates and renders `spec.config`. */
 
 type Settings = Record<string, unknown>;
 
-/** Settings that Quorate makes itself, by their paths; with others, members would lose each other or their data. */
+/** Managed by Quorate. Another value would disconnect the members or lose their data. */
 const own =
   /^(net\.(port|bindIp|bindIpAll|ipv6|unixDomainSocket|tls|ssl)|storage\.(dbPath|directoryPerDB|engine|inMemory)|security\.(keyFile|authorization|clusterAuthMode|transitionToAuth)|replication|sharding|processManagement|systemLog\.(destination|path|syslogFacility))(\.|$)/;
 
-/** A restart in order lets clients move on for so long, in milliseconds, before it ends their connections. */
+/** How long a graceful shutdown lets clients move away before it closes their connections. */
 const quiesceMs = 1000;
 export const quiesceSetting = 'shutdownTimeoutMillisForSignaledShutdown';
 
@@ -18,7 +18,7 @@ export function checkSettings(settings: Settings, context: z.RefinementCtx): voi
     const problem = own.test(path.join('.'))
       ? 'Quorate sets this itself: remove it'
       : /password/i.test(path.at(-1) ?? '')
-        ? 'no password may stand here: remove it'
+        ? 'passwords are not allowed here: remove it'
         : z.union([z.string(), z.number(), z.boolean(), z.array(z.unknown())]).safeParse(value).success
           ? undefined
           : 'must have a value';
@@ -34,21 +34,21 @@ const pathsOf = (settings: Settings, above: string[] = []): [path: string[], val
       : [[[...above, name], value]],
   );
 
-/** As mongod.conf has them: it is YAML, so JSON will do. */
+/** Renders mongod.conf as JSON, which is valid YAML. */
 export function configText({ setParameter, ...settings }: Settings = {}): string {
   const parameters = {
     [quiesceSetting]: quiesceMs,
-    // By default a member whose disk does not answer goes on leading.
+    // Without the watchdog, a primary with a hung disk stays primary.
     watchdogPeriodSeconds: 60,
     ...(setParameter as Settings | undefined),
   };
   return `${sortedJson({ ...settings, setParameter: parameters })}\n`;
 }
 
-/** What a process begins with: the first line of such a text. Those after it are for Quorate. */
+/** Only the first line is mongod's config. The rest is for Quorate. */
 export const settingsIn = (text: string): Settings => JSON.parse(text.split('\n')[0] || '{}') as Settings;
 
-/** The same text with more in this section. */
+/** Merges settings into one section of a rendered config. */
 export function withSetting(text: string, section: string, more: Settings): string {
   const settings = settingsIn(text);
   const [, ...rest] = text.split('\n');
@@ -56,7 +56,7 @@ export function withSetting(text: string, section: string, more: Settings): stri
   return [sortedJson(changed), ...rest].join('\n');
 }
 
-/** What a server must be told that makes the data files: another one does not start with them otherwise. */
+/** Flags for the mongod that creates the data files. A member does not start on a different layout. */
 export const layoutFlags = (settings: Settings = {}): string[] =>
   pathsOf(settings).some(
     ([path, value]) =>

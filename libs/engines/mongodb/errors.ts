@@ -1,6 +1,5 @@
 import { entry, errorsOf } from '../../errors/catalogue.ts';
 
-/** The errors of MongoDB's servers. */
 const entries = {
   MONGODB_UNREACHABLE: entry(
     true,

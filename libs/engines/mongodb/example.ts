@@ -6,16 +6,16 @@ export const example: Example = {
   servers,
   tries: [
     [
-      'Look at it; describe says what was done and why:',
+      'Inspect the cluster; describe shows what Quorate did and why:',
       'kubectl get mongodbs,pods && kubectl describe mongodb example-mongodb',
     ],
-    ['Grow it to five members:', 'kubectl scale mongodb example-mongodb --replicas=5'],
+    ['Scale out to five members:', 'kubectl scale mongodb example-mongodb --replicas=5'],
     [
-      'Take a member away with its disk, and watch another one take its place:',
+      'Delete a member with its PVC, and watch Quorate replace it:',
       'kubectl delete pod/example-mongodb-1 pvc/example-mongodb-1 --wait=false && npx quorate status --watch',
     ],
     [
-      'Write, and read, with the URI that applications are given:',
+      'Write and read, using the application URI:',
       `kubectl get secret example-mongodb-app -o jsonpath='{.data.uri}' | base64 --decode | kubectl exec -i example-mongodb-2 -- sh -c 'uri=$(cat); echo "$1" | mongoimport --quiet -c greetings "$uri" && mongoexport --quiet -c greetings "$uri"' mongo '{"text": "hello"}'`,
     ],
   ],

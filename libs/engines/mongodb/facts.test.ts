@@ -4,7 +4,7 @@ import { configText } from './config.ts';
 import { canRun, isNewer, wantedFeatures } from './facts.ts';
 import { mongodbSpec } from './resource.ts';
 
-test('a version runs with data of its own major version, and of the one before', () => {
+test('a version supports its own FCV and that of the previous major version', () => {
   const can = ['8.0.23 8.0', '8.0.23 7.0', '8.2.1 8.0', '8.2.1 8.2', '7.0.34 6.0', '5.0.4 4.4', '4.4.2 4.4'];
   const cannot = [
     '8.0.23 6.0',
@@ -26,21 +26,21 @@ test('the oldest version is 4.4.2', () => {
   assert.deepEqual(taken, versions.slice(2));
 });
 
-test('features are raised with the version, and taken back only on the word of a person', () => {
+test('the FCV is raised with the version, and lowered only on request', () => {
   assert.equal(wantedFeatures('8.0.23', '7.0', undefined), '8.0');
   assert.equal(wantedFeatures('8.0.23', '7.0', '7.0'), '7.0');
   assert.equal(wantedFeatures('7.0.34', '8.0', undefined), '8.0');
   assert.equal(wantedFeatures('8.0.23', '8.0', '7.0'), '7.0');
 });
 
-test('of two configs that of the later term is newer; one that was forced has none', () => {
+test('configs are ordered by term, except that a forced config has none', () => {
   const set = (term: number, version: number) => ({ term, version, voters: [], others: [] });
   assert.equal(isNewer(set(2, 1), set(1, 9)), true);
   assert.equal(isNewer(set(-1, 100_005), set(7, 5)), true);
   assert.equal(isNewer(set(7, 5), set(-1, 100_005)), false);
 });
 
-test('settings are those of mongod.conf, but for what Quorate sets itself', () => {
+test('accepts mongod.conf settings, except those that Quorate manages', () => {
   const problems = (config: object) =>
     mongodbSpec.safeParse({ config }).error?.issues.map(({ path }) => path.join('/')) ?? [];
   assert.deepEqual(problems({ storage: { wiredTiger: { engineConfig: { cacheSizeGB: 2 } } } }), []);

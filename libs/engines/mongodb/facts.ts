@@ -6,61 +6,63 @@ import type { Answer } from '../../reconciler/contract.ts';
 import type { Behind } from '../../reconciler/lag.ts';
 import { versions } from '../versions.ts';
 
-/** What a member of MongoDB says, as a fact. What changes while nothing happens is left out. Pure. */
+/** Facts reported by a MongoDB member. Values that change in a steady state are omitted. */
 
 export type MongodbSaid = Answer<MemberFact>;
 export type MongodbFacts = Facts<MongodbSaid>;
 
 /**
- * `new`: it has never been in a replica set. `starting`: it has, and does not know yet what it is there. `apart`: it has, and finds
- * itself in none. `syncing`: it gets what the others have, or finds out what it lacks. `stale`: the others' logs of writes do not reach
- * back to its last one, so it never gets what it lacks.
+ * `new`: never in a replica set.
+ * `starting`: was in one, and does not know its state yet.
+ * `apart`: was in one, but does not find itself in the config.
+ * `syncing`: in initial sync or recovery.
+ * `stale`: has fallen off the oplog, and cannot catch up.
  */
 export type MemberState = 'new' | 'starting' | 'apart' | 'syncing' | 'stale' | 'secondary' | 'primary';
 
 export interface MemberFact {
   state: MemberState;
-  /** It has what the primary has, but for the last seconds. */
+  /** It lags the primary by seconds at most. */
   isCurrent: boolean;
-  /** Of a secondary that is not current. */
+  /** Set for a lagging secondary. */
   behind?: Behind;
-  /** Who leads, as it knows; `null` for nobody. */
+  /** The primary that it knows of. */
   primary: string | null;
-  /** The replica set as it knows it. */
+  /** Its copy of the replica set config. */
   set: SetFact | null;
-  /** By which version's features its data is written, e.g. "8.0"; empty while that changes, or is not known. */
+  /** The feature compatibility version (FCV), e.g. "8.0". Empty if it is changing or unknown. */
   features: string;
-  /** While that changes: those of which version are next. It may have been cut off, or refused. */
+  /** The target of an FCV change, which may have been interrupted or rejected. */
   nextFeatures?: string;
-  /** Of a primary: the version of the password that clients have; `null` where there is no such user. */
+  /** Primary only: the application user's password version, or `null` if the user does not exist. */
   password?: string | null;
-  /** Of a primary: which other users and databases it was told to have. */
+  /** Primary only: the other managed users and databases. */
   access?: AccessFact;
 }
 
 export interface SetFact {
-  /** Which of several is the newest: a config has the term of the primary that made it, and a number. */
+  /** Configs are ordered by term, then version. */
   term: number;
   version: number;
-  /** The names of those that vote, and of those that do not, or not yet. */
+  /** The names of the voting and non-voting members. */
   voters: string[];
   others: string[];
-  /** Voters that a person has given priority 0. They are never elected. */
+  /** Voters that were manually given priority 0. They are never elected. */
   passive?: string[];
 }
 
-/** More cannot vote in MongoDB. */
+/** MongoDB's limit. */
 export const mostVoters = 7;
 
-/** As MongoDB orders them. A config that was forced upon a member has no term. */
+/** MongoDB's ordering. A forced config has no term. */
 export const isNewer = (one: SetFact, other: SetFact): boolean =>
   one.term !== other.term && one.term >= 0 && other.term >= 0
     ? one.term > other.term
     : one.version > other.version;
 
 /**
- * Whether a version can run with data that has the features of another one: its own, or those that it upgrades from. A release that is
- * not listed takes those of the last x.0 before it.
+ * Whether a version supports this FCV: its own, or one that it upgrades from. An unlisted release upgrades from the
+ * preceding x.0.
  */
 export function canRun(version: string, features: string): boolean {
   const { major, minor } = partsOf(version);
@@ -75,12 +77,11 @@ const isAtLeast = (
   [least = 0, smallest = 0]: number[],
 ): boolean => major > least || (major === least && minor >= smallest);
 
-/** The features that members are to use by now. Without the word of a person they are never taken back. */
+/** The desired FCV. It is never lowered unless the spec asks for it. */
 export function wantedFeatures(version: string, features: string, asked: string | undefined): string {
   if (asked !== undefined) return asked;
   const { major, minor } = partsOf(version);
   return isAtLeast(partsOf(features), [major, minor]) ? features : minorOf(version);
 }
 
-/** The name of the member that others find under this host. */
 export const nameOf = (host: string): string => host.split('.')[0] ?? host;

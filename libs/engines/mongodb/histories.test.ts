@@ -48,5 +48,5 @@ const stories: Stories<MongodbSpec, Story<MongodbSpec> & { likeness: MongodbLike
   },
 };
 
-test('whatever happens, the members become one replica set, and no write is lost that was confirmed', () =>
+test('under random faults, the members converge to one replica set and no acknowledged write is lost', () =>
   tellStories(stories, 60));

@@ -7,7 +7,6 @@ import { mongodbRules } from './rules.ts';
 import { mongodbLikeness } from './simulator/simulator.ts';
 import { mongodbSteps } from './steps/index.ts';
 
-/** MongoDB. runbook.ts says how it is operated. */
 export const engine = defineEngine({
   planner,
   rules: mongodbRules,

@@ -7,13 +7,13 @@ export const downloads: Downloads = {
   lists: Object.fromEntries(
     ['7.0.34', '8.0.23'].map((version) => [version, join(folder, `${version}.sha256`)]),
   ),
-  // They find their libraries beside their own folder.
+  // The binaries look for their libraries in a sibling directory.
   folders: () => ({ '/usr/local/bin': 'bin', '/usr/local/lib': 'lib' }),
 };
 
 /**
- * MongoDB is in no release of Debian, but in conda-forge, with the libraries that it needs. Its license (SSPL) lets everybody run it;
- * no image that this project publishes may have it.
+ * Debian does not ship MongoDB, so it comes from conda-forge with its libraries. The SSPL allows anyone to run it, but
+ * no image that this project publishes may contain it.
  */
 export const servers: Servers = {
   image: 'mongo',

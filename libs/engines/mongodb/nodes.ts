@@ -5,7 +5,7 @@ import { majorityServes, type Survives } from '../../members/nodes/survival.ts';
 import { handOver } from './steps/plan.ts';
 import { electableIn, type World } from './topology.ts';
 
-/** What a replica set needs when a node is lost or drained. Pure. */
+/** Handles the loss or drain of a Kubernetes node. */
 
 export const survives: Survives<World> = (world, lost) =>
   majorityServes(world, lost, world.set?.voters ?? []) &&
@@ -13,11 +13,11 @@ export const survives: Survives<World> = (world, lost) =>
 
 export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   const { primary, set } = world;
-  if (!primary) return 'no primary serves';
+  if (!primary) return 'no primary is available';
   return primary.name === name ? 'it is the primary' : whyNoMajority(world, name, set?.voters);
 };
 
-/** MongoDB chooses the next primary. One that has stepped down stands for no election for a minute. */
+/** MongoDB chooses the next primary. A member that has stepped down is unelectable for a minute. */
 export const switchover: Situation<World> = {
   reason: 'Switchover',
   decide(world) {

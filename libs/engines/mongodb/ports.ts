@@ -1,3 +1,3 @@
-/** Where members listen, and how their replica set is called: in the URI of clients, too. */
+/** The port and the replica set name both appear in client URIs. */
 export const clientPort = 27017;
 export const setName = 'rs0';

@@ -1,7 +1,6 @@
 import type { Tie } from '../../reconciler/contract.ts';
 import type { MongodbSaid } from './facts.ts';
 
-/** A member follows the primary that it knows. */
 export function tie(said: MongodbSaid): Tie {
   if (!said.ok || said.value.state === 'primary') return {};
   const { primary, isCurrent, behind } = said.value;

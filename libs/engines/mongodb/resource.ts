@@ -9,10 +9,10 @@ import { checkSettings } from './config.ts';
 
 /** The MongoDB resource: a replica set. */
 
-/** MongoDB takes no more into a replica set. */
+/** MongoDB's limit. */
 export const mostMembers = 50;
 
-/** Databases of MongoDB's own, and one that every cluster has. */
+/** The system databases and the application database. */
 const reserved = /^(app|admin|config|local)$/;
 
 const fields = z.object({

@@ -17,7 +17,6 @@ import { tie } from './replication.ts';
 import { type MongodbSpec, mongodbResource, mostMembers } from './resource.ts';
 import { canTurn, modeIn } from './tls.ts';
 
-/** What has to be known of MongoDB to make its members. */
 export const mongodbRules: Rules<MongodbSpec, MongodbSaid> = {
   name: 'mongodb',
   resource: mongodbResource,
@@ -30,7 +29,7 @@ export const mongodbRules: Rules<MongodbSpec, MongodbSaid> = {
   needed: majorityOf,
   tie,
   role: (said) => (said.ok ? said.value.state : undefined),
-  // It reads all others at its start.
+  // Only the TLS mode can change without a restart.
   takes: (text, before) => canTurn(modeIn(before), modeIn(text)) && withoutMode(text) === withoutMode(before),
   process,
 };
@@ -55,7 +54,8 @@ function template(spec: MongodbSpec): Template {
     ports: { client: clientPort },
     user: 'app',
     database: 'app',
-    // Without the first, 4.4 confirms what only one member has. Without the second, some clients speak to one member alone.
+    // Without `w=majority`, 4.4 acknowledges unreplicated writes. Without `replicaSet`, some clients connect to one
+    // member only.
     options: `w=majority&replicaSet=${setName}`,
     tlsOption: 'tls=true',
     tellsTlsLast: true,
@@ -82,7 +82,7 @@ function process({
     ...(tls?.clients && { secrets: { [tlsFolder]: tls.clients.files.secret } }),
     restore: ['sh', '-c', restore, 'restore', ...layoutFlags(spec.config)],
     readinessProbe: { tcpSocket: { port: clientPort }, periodSeconds: 1, timeoutSeconds: 3 },
-    // However long it takes to replay its journal.
+    // Effectively no time limit for journal replay.
     startupProbe: {
       tcpSocket: { port: clientPort },
       periodSeconds: 1,
@@ -95,7 +95,7 @@ function process({
       timeoutSeconds: 5,
       failureThreshold: 3,
     },
-    // It writes all that it has in memory before it ends.
+    // Time to flush to disk.
     endsWithinSeconds: 120,
   };
 }

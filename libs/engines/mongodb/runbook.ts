@@ -44,27 +44,27 @@ import { withTls } from './tls.ts';
 import { namesIn, see, type World } from './topology.ts';
 
 /**
- * How a replica set of MongoDB is operated. Its members elect who leads; who belongs to it is decided here. No write is ever lost
- * that was confirmed by most of them, as all are unless a client asks for less.
+ * The MongoDB runbook. The members elect the primary, and Quorate manages membership. A majority-acknowledged write is
+ * never lost, and majority is the default write concern.
  */
 
 const well: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, members }) => ({
-    message: `all well: ${primary?.name} leads ${members.length} members`,
+    message: `healthy: ${primary?.name} is the primary of ${members.length} members`,
     requeueAfterMs: 10_000,
   }),
 };
 
-/** A member that has been in use gets no empty volume under its name. */
+/** A member that has been in use never gets an empty volume under the same name. */
 const claimOfNewcomerMissing: Situation<World> = {
   reason: claimMissing.reason,
   decide: (world) => (world.notes?.formed ? undefined : claimMissing.decide(world)),
 };
 
 /**
- * The first member may have begun in a pod that is gone, and no older version reads its data. Its next pod runs the version of
- * before, unless that image cannot be pulled.
+ * The first member may have written data in a deleted pod, and an older version could not read it. So its next pod
+ * keeps the previous version, unless that image cannot be pulled.
  */
 const versionOfFirstCorrected: Situation<World> = {
   reason: versionCorrected.reason,
@@ -125,7 +125,6 @@ const runbook: Situation<World>[] = [
   ]),
 ];
 
-/** Decides what to do for a replica set. Pure. */
 export const plan = planBy<MongodbSpec, MongodbSaid, World>({
   rules: mongodbRules,
   see: (world) => see(toldWhoVotes(withTls(world))),

@@ -5,7 +5,7 @@ import { statusFor } from '../../members/status/status.ts';
 import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { namesIn, type World } from './topology.ts';
 
-/** The status of a replica set: it serves while one of its members leads. Pure. */
+/** A replica set is available while it has a primary. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
   const { members, set, pods, template, notes, askedVersion } = world;
   const ready = pods.filter((pod) => servesIn(world, pod)).map(({ name }) => name);
@@ -13,9 +13,9 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const formed = notes?.formed === true;
   const present = members.filter(({ name }) => namesIn(set).includes(name)).length;
   return statusFor(world, reason, decided, {
-    // One that does not answer us may well lead.
+    // A member that Quorate cannot reach may still be primary.
     serves: formed && members.some(({ said }) => said?.primary),
-    sentence: 'a member leads, and takes writes',
+    sentence: 'the primary accepts writes',
     ready,
     unready: members.map(({ name }) => name).filter((name) => !ready.includes(name)),
     wanted: template.members,
@@ -23,6 +23,6 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     currentVersion: lowest,
     formed,
     targetVersion: formed && lowest !== askedVersion ? askedVersion : undefined,
-    advice: 'They are changed one after another.',
+    advice: 'Members are updated one at a time.',
   });
 }

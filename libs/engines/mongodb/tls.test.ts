@@ -7,7 +7,7 @@ import { engine as mongodb } from './index.ts';
 import { mongodbSpec } from './resource.ts';
 import { mongodbLikeness } from './simulator/simulator.ts';
 
-/** How long after the Secret has changed members begin to refuse clients without TLS. */
+/** The time from the Secret's change until members reject plaintext clients. */
 async function gracePeriodMs(tls: object) {
   const likeness = mongodbLikeness(() => node.disks());
   const node = simulatedNode('mongodb', likeness);
@@ -16,20 +16,22 @@ async function gracePeriodMs(tls: object) {
     node,
     mongodbSpec.parse({}),
   );
-  await until('all is well', ({ reason }) => reason === 'Healthy');
+  await until('the cluster is healthy', ({ reason }) => reason === 'Healthy');
   edit({ tls });
-  await until('applications are told', ({ steps }) => steps.some(({ step }) => step === 'applyBinding'));
+  await until('the connection details are published', ({ steps }) =>
+    steps.some(({ step }) => step === 'applyBinding'),
+  );
   const toldMs = node.nowMs();
-  await until('members require it', ({ steps }) => JSON.stringify(steps).includes('requireTLS'));
+  await until('members require TLS', ({ steps }) => JSON.stringify(steps).includes('requireTLS'));
   return node.nowMs() - toldMs;
 }
 
-test('applications get two minutes to hear of TLS before they are refused without it', async () => {
+test('applications get two minutes to switch to TLS before it is required', async () => {
   const waitedMs = await gracePeriodMs({});
   assert.ok(waitedMs >= 110_000, `after ${waitedMs} ms`);
 });
 
-test('spec.tls.clientGracePeriod makes that shorter or longer', async () => {
+test('spec.tls.clientGracePeriod sets the grace period', async () => {
   const shortMs = await gracePeriodMs({ clientGracePeriod: '20s' });
   assert.ok(shortMs >= 19_000 && shortMs < 40_000, `after ${shortMs} ms`);
   const longMs = await gracePeriodMs({ clientGracePeriod: '5m' });

@@ -7,8 +7,8 @@ import { tlsFolder, tlsPair } from './pod/start.ts';
 import type { MongodbSpec } from './resource.ts';
 
 /**
- * How members come to speak TLS while they serve, and cease to. MongoDB has four modes of it, and members whose modes are neighbours
- * understand each other. So all are brought from one to the next: upwards with one restart in all, downwards with one for each.
+ * Enables and disables TLS online. Members in adjacent TLS modes can communicate, so all advance one mode at a time.
+ * Enabling needs one restart in total, and disabling one per mode.
  */
 const modes = ['disabled', 'allowTLS', 'preferTLS', 'requireTLS'];
 
@@ -17,16 +17,16 @@ export const modeIn = (text: string): string => {
   return net?.tls?.mode ?? 'disabled';
 };
 
-/** Whether a member that runs in one mode can be told to go on in the other. */
+/** Whether this mode change works without a restart. */
 export const canTurn = (from: string, to: string): boolean =>
   from === to || (from !== 'disabled' && modes.indexOf(to) > modes.indexOf(from));
 
-/** The world, whose members are made to speak TLS as far as they may by now. */
+/** Sets the template's TLS mode to the furthest one that is safe now. */
 export function withTls(world: World<MongodbSpec, MongodbSaid>): World<MongodbSpec, MongodbSaid> {
   const { spec, template, pods } = world;
   const present = pods.map(({ config = '' }) => modes.indexOf(modeIn(config)));
   const turn = turnTls(world, spec.tls !== undefined, onlyTls, present);
-  // Applications have to know before they are refused without it. A pod sees a changed Secret late.
+  // Applications must see the new Secret before TLS is required, and Secret updates reach pods late.
   const isEarly = world.notes?.formed && present.length > 0 && !present.includes(onlyTls) && !isKnown(world);
   const mode = isEarly ? Math.min(turn.mode, onlyTls - 1) : turn.mode;
   const { files, trusts, fromMs, issuesFor } = turn;

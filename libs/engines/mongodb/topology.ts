@@ -10,30 +10,30 @@ import { minorOf } from '../../members/spec/versions.ts';
 import { canRun, isNewer, type MemberFact, type MongodbSaid, type SetFact } from './facts.ts';
 import type { MongodbSpec } from './resource.ts';
 
-/** The replica set, put together from what all members said. Pure. */
+/** The replica set topology, merged from the status of all members. */
 
 export type Member = AnyMember<MemberFact>;
 
-/** One that answers. */
+/** A reachable member. */
 export type Living = Member & { pod: PodFact; said: MemberFact };
 
 export interface World extends AnyWorld<MongodbSpec, MongodbSaid> {
-  /** All that have a pod or data, sorted by number. */
+  /** All members with a pod or PVC, sorted by number. */
   members: Member[];
-  /** The newest that any of them knows. */
+  /** The newest config that any member has. */
   set: SetFact | undefined;
-  /** Takes writes, by its own word. */
+  /** The member that reports itself as primary. */
   primary: Living | undefined;
-  /** With the features of this version the data is written; empty where nobody can tell. */
+  /** The FCV. Empty if unknown. */
   features: string;
-  /** By the spec, also where its data cannot be brought to it: `wantedVersion` is one that it can be brought to. */
+  /** The version in the spec, even if it cannot read the data. `wantedVersion` always can. */
   askedVersion: string;
 }
 
 export function see(world: AnyWorld<MongodbSpec, MongodbSaid>): World {
   const { template, wantedVersion } = world;
   const members = membersOf(world);
-  // One that was cut off may still think that it leads.
+  // A partitioned member may still consider itself primary.
   const known = members.filter(isLiving).sort((a, b) => newestFirst(a.said.set, b.said.set));
   const primary = known.find(({ said }) => said.state === 'primary');
   const { features = '' } = [primary, ...known].find((each) => each?.said.features)?.said ?? {};
@@ -48,7 +48,7 @@ export function see(world: AnyWorld<MongodbSpec, MongodbSaid>): World {
   };
 }
 
-/** Whether members can go on with their data in the wanted version. Where none of them tells, the next patch can always read it. */
+/** Whether the desired version can read the data. If the FCV is unknown, only a patch change is safe. */
 const isReadable = ({ notes, wantedVersion, template }: AnyWorld, features: string): boolean =>
   !notes?.formed ||
   (features === '' ? minorOf(wantedVersion) === minorOf(template.version) : canRun(wantedVersion, features));
@@ -59,16 +59,15 @@ const newestFirst = (one: SetFact | null, other: SetFact | null): number =>
 export const isLiving = (member: Member | undefined): member is Living =>
   member?.said !== undefined && member.pod !== undefined;
 
-/** Its data is there, and will be. What a pod has whose claim is gone ends with that pod. */
+/** A scheduled pod whose PVC was deleted keeps its data until the pod ends. */
 export const hasData = ({ pod, claim }: Member): boolean =>
   isKept(claim) || (pod !== undefined && pod.nodeName !== null);
 
 export const namesIn = (set: SetFact | undefined): string[] => (set ? [...set.voters, ...set.others] : []);
 
-/** Those that have a pod and do not serve, by name. */
+/** The members that have a pod but are unavailable. */
 export const silentIn = (world: World): string[] =>
   world.pods.filter((pod) => !servesIn(world, pod)).map(({ name }) => name);
 
-/** The voters that can be elected. */
 export const electableIn = ({ set }: World): string[] =>
   set?.voters.filter((name) => !set.passive?.includes(name)) ?? [];

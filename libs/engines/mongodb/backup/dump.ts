@@ -9,17 +9,17 @@ import { driver } from '../client/driver.ts';
 import { mongoError } from '../errors.ts';
 
 /**
- * The data of a member as `mongodump --oplog` writes it, which `mongorestore` makes a database of. Documents are read while others
- * write, so the log of these writes comes last: replayed, it brings all documents to the moment when it ends.
+ * Dumps a member in the format of `mongodump --oplog`, for `mongorestore`. Writes continue during the dump, so the
+ * oplog comes last. Replaying it makes all documents consistent as of its end.
  */
 
-/** In bytes. Each document alone would cost a call of its own on the whole way to the store. */
+/** Documents are batched to avoid per-document overhead on the way to object storage. */
 const blockBytes = 1 << 18;
 
-/** Of the database `admin`: who may come, and what they may do. Quorate makes the user of applications itself. */
+/** Users and roles in `admin`. The application user is excluded, because Quorate creates it. */
 const accounts = { 'system.users': { _id: { $ne: 'app.app' } }, 'system.roles': {}, 'system.version': {} };
 
-/** What a replica set keeps for itself, and what is not to be written as it was. */
+/** Internal namespaces, whose oplog entries must not be replayed. */
 const ownNames = /^(config|local)\.|^admin\.system\./;
 
 interface Found {
@@ -48,7 +48,7 @@ async function databasesOf(client: MongoClient): Promise<string[]> {
   return names.filter((each) => !['admin', 'config', 'local'].includes(each));
 }
 
-/** The databases of users, and the collections and views in them. */
+/** The user databases, with their collections and views. */
 export async function collectionsOf(endpoint: string, access: Access): Promise<Names> {
   const client = connectTo(endpoint, access);
   try {
@@ -65,7 +65,7 @@ export async function collectionsOf(endpoint: string, access: Access): Promise<N
   }
 }
 
-/** `reached`: what the member must have before it is read. */
+/** `reached`: the cluster time that the member must reach before the dump. */
 export async function dumpOf(
   endpoint: string,
   access: Access,
@@ -74,7 +74,7 @@ export async function dumpOf(
   const { signal } = access;
   const connect = () => connectTo(endpoint, access);
 
-  /** Each with a connection of its own: the next one may begin long after. */
+  /** Each part has its own connection, because it may be opened much later. */
   async function* stream(read: (client: MongoClient) => AsyncIterable<unknown>): AsyncGenerator<Buffer> {
     const client = connect();
     const close = () => void client.close().catch(() => undefined);
@@ -114,7 +114,7 @@ export async function dumpOf(
   const client = connect();
   try {
     const { version } = await client.db('admin').command({ buildInfo: 1 }, { promoteValues: true });
-    // It waits until the member has that.
+    // This read blocks until the member has reached that time.
     if (reached) {
       const readConcern = { level: 'majority', afterClusterTime: reached };
       await client.db('local').command({ find: 'startup_log', limit: 1, readConcern, maxTimeMS: 60_000 });
@@ -146,7 +146,7 @@ export async function dumpOf(
         if (type === 'timeseries' && isLong(name, `system.buckets.${collection}`))
           throw mongoError(
             'MONGODB_REFUSED',
-            `mongorestore cannot restore a time series with so long a name: ${name}.${collection}`,
+            `the name of this time series is too long for mongorestore: ${name}.${collection}`,
           );
         if (type === 'collection')
           parts.push(
@@ -168,11 +168,11 @@ export async function dumpOf(
   }
 }
 
-/** A file name has 255 bytes, with its endings. */
+/** A file name is limited to 255 bytes, including its extensions. */
 const isLong = (database: string, collection: string): boolean =>
   Buffer.byteLength(`${database}.${encodeURIComponent(collection)}`) > 230;
 
-/** Of a long name, mongorestore takes the collection's from its metadata, see `restore`. */
+/** For a hashed name, mongorestore reads the collection name from the metadata. See `restore`. */
 const stemOf = (database: string, collection: string): string =>
   `${database}.${isLong(database, collection) ? `%24${digest(collection)}` : encodeURIComponent(collection)}`;
 
@@ -181,7 +181,7 @@ const fileOf = (database: string, collection: string): string => `${stemOf(datab
 const logOf = (client: MongoClient) =>
   client.db('local').collection<{ ts: Timestamp; ns: string }>('oplog.rs');
 
-/** The last write before all that is read; or the first of a transaction that is still open. */
+/** The last write before the dump, or the start of the oldest open transaction. */
 async function beginOf(client: MongoClient): Promise<Timestamp> {
   const [last] = await logOf(client).find().sort({ $natural: -1 }).limit(1).toArray();
   const [open] = await client
@@ -192,7 +192,7 @@ async function beginOf(client: MongoClient): Promise<Timestamp> {
     .limit(1)
     .toArray();
   const begin = open?.startOpTime?.ts ?? last?.ts;
-  if (!begin) throw new Error('it has no log of writes');
+  if (!begin) throw new Error('the member has no oplog');
   return begin;
 }
 
@@ -201,11 +201,12 @@ async function* logSince(client: MongoClient, begin: Timestamp): AsyncGenerator<
   const [last] = await log.find().sort({ $natural: -1 }).limit(1).toArray();
   if (!(await log.findOne({ ts: begin })))
     throw new Error(
-      'its log of writes does not go back to the beginning of the backup: let it keep more (replSetResizeOplog)',
+      'the oplog no longer reaches back to the start of the backup: enlarge it with replSetResizeOplog',
     );
   const since = { ts: { $gte: begin, $lte: last?.ts ?? begin }, ns: { $not: ownNames } };
-  // Whatever was read under one of the two names may be missing under the other.
+  // Documents dumped under one name could be missing under the other.
   const renamed = await log.findOne({ ...since, 'o.renameCollection': { $exists: true } });
-  if (renamed) throw new Error(`a collection was renamed while it was copied (${renamed.ns}): copy it again`);
+  if (renamed)
+    throw new Error(`a collection was renamed during the backup (${renamed.ns}): retry the backup`);
   yield* log.find(since, { raw: true });
 }

@@ -11,7 +11,6 @@ import { restoredFolder } from '../pod/start.ts';
 import { clientPort } from '../ports.ts';
 import { collectionsOf, dumpOf } from './dump.ts';
 
-/** How long a member may take to say how it is, in milliseconds. */
 const answerTimeoutMs = 5000;
 
 interface Server {
@@ -19,7 +18,7 @@ interface Server {
   said: MemberFact;
 }
 
-/** All documents of a secondary that has what was confirmed by now, and what was written while they were read. */
+/** Dumps a secondary that has all acknowledged writes, plus the oplog written during the dump. */
 export const copying: Copying = {
   smallest: { members: 1 },
   isUnpacked: true,
@@ -32,9 +31,9 @@ export const copying: Copying = {
     const primary = servers.find(({ said }) => said.state === 'primary');
     if (!primary) {
       const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
-      throw mongoError('MONGODB_UNREACHABLE', ['no primary among those that answer', ...why].join('; '));
+      throw mongoError('MONGODB_UNREACHABLE', ['no reachable member is primary', ...why].join('; '));
     }
-    // Whoever has this has all that was confirmed before.
+    // A member at this cluster time has all earlier acknowledged writes.
     const reached = await at(primary.host, access, (member) => member.confirm());
     const spare = servers.find(({ said }) => said.state === 'secondary' && said.isCurrent);
     return copyOf(spare ?? primary, access, reached);
@@ -47,7 +46,7 @@ export const copying: Copying = {
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),
 
-  /** The image of the member has made a database of it. */
+  /** The restore script has already built the data directory, using the member's image. */
   async settle(folder) {
     const [data, restored] = [join(folder, 'db'), join(folder, restoredFolder)];
     if (!existsSync(data) && existsSync(restored)) await rename(restored, data);

@@ -11,7 +11,7 @@ import { clientPort, setName } from '../ports.ts';
 import { driver } from './driver.ts';
 import { accessKeeper, accessOf, app, type KnownUser } from './users.ts';
 
-/** A member as the config of its replica set has it. */
+/** An entry in the replica set config. */
 export interface SetMember {
   id: number;
   /** With its port. */
@@ -19,26 +19,26 @@ export interface SetMember {
   votes: boolean;
 }
 
-/** What is asked of one member, and told to it. */
+/** The admin client for one member. */
 export interface MongodbMember extends Connection<MemberFact>, AccessKeeper {
-  /** Makes it a replica set of its own, under that host and port. */
+  /** Initiates a single-member replica set at this host and port. */
   initiate(host: string): Promise<void>;
   /**
-   * Changes who belongs to the replica set, unless `change` answers `undefined`; answers whether it has. It waits until most members
-   * know of it. `isForced`: also where most do not answer, and what only these have is given up.
+   * Changes the membership unless `change` returns `undefined`, and returns whether it did. Waits until a majority has
+   * the new config. `isForced` needs no majority, and gives up writes that only unreachable members have.
    */
   reconfigure(
     change: (members: SetMember[]) => SetMember[] | undefined,
     isForced?: boolean,
   ): Promise<boolean>;
-  /** Resolves when most members have all that was written before. Answers what one must have for that, in MongoDB's own terms. */
+  /** Waits until a majority has all earlier writes. Returns the operation time. */
   confirm(): Promise<unknown>;
-  /** Lets another member lead that has all that it has. */
+  /** Steps down in favour of a caught-up secondary. */
   handOver(): Promise<void>;
-  /** Has it elected, where most members agree: none of them may have more than it has. */
+  /** Calls an election. Members that are ahead of this one vote against it. */
   stepUp(): Promise<void>;
   setFeatures(version: string): Promise<void>;
-  /** Lets it go on in another mode of TLS. */
+  /** Changes `tlsMode` at runtime. */
   setTls(mode: string): Promise<void>;
   close(): void;
 }
@@ -48,22 +48,27 @@ export const tlsOptions = (tls: TrustedName | undefined) =>
 
 export type Connect = (ip: string, options: MemberOptions) => MongodbMember;
 
-/** With these a primary that falls silent has a successor within 5 s. Where its process has ended, nobody waits: see `electing`. */
+/**
+ * These give a failover within 5 s for an unresponsive primary. If its process has exited, `electing` skips the wait.
+ */
 const settings = {
-  /** Members add up to 15 %. A primary that stands still for a second or two, as when its machine moves, goes on leading. */
+  /** Members add up to 15% jitter. A primary survives a pause of a second or two, such as a live migration. */
   electionTimeoutMillis: 3500,
-  /** The successor has all that most members confirmed. For the rest it asks all others, and would wait 10 s for the silent one. */
+  /**
+   * The new primary already has all majority writes. Catching up on the rest would wait 10 s for the unresponsive
+   * member.
+   */
   catchUpTimeoutMillis: 500,
 };
 
-/** So far behind the primary a member may be, in milliseconds. One that rests writes every ten seconds. */
+/** The maximum replication lag. An idle primary writes every ten seconds. */
 const lateMs = 20_000;
 
-/** MongoDB's numbers for what it refuses now and may take soon (src/mongo/base/error_codes.yml). */
+/** Transient error codes (src/mongo/base/error_codes.yml). */
 const busy = new Set([
   ...[50, 64, 89, 91, 103, 109, 117, 189, 211, 262, 308, 10107, 11600, 11602, 13435, 13436, 17405],
 ]);
-/** What it says where it was not elected, or cannot lead: it has no better word for that. */
+/** MongoDB returns this generic code if a member lost the election or is not electable. */
 const failed = 125;
 const notInitialized = 94;
 const noConfig = 93;
@@ -129,7 +134,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
     }
   }
 
-  /** Its reply; or `instead`, where it refuses with this number. */
+  /** Returns `instead` if the command fails with this code. */
   const unless = async <Reply, Instead = undefined>(
     code: number,
     reply: Promise<Reply>,
@@ -143,7 +148,7 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
     }
   };
 
-  /** Whoever was ever in a replica set has this log. */
+  /** Any member that was ever in a replica set has an oplog. */
   async function hasLog(): Promise<boolean> {
     const { cursor } = await ask<{ cursor: { firstBatch: object[] } }>(
       { listCollections: 1, filter: { name: 'oplog.rs' }, nameOnly: true },
@@ -217,10 +222,10 @@ export const connectMongodb: Connect = (ip, { timeoutMs, signal, password = '', 
       const wanted = change(before);
       if (!wanted) return false;
       if (!commitmentStatus && !isForced)
-        throw mongoError('MONGODB_BUSY', 'most members have yet to learn of the last change');
+        throw mongoError('MONGODB_BUSY', 'the previous reconfig is not majority-committed yet');
       const members = wanted.map(({ id, host, votes }) => {
         const present = config.members.find(({ _id }) => _id === id);
-        // What else a person has set stays, e.g. tags.
+        // Preserve manual settings such as tags.
         if (present && present.votes > 0 === votes) return present;
         return { ...present, _id: id, host, votes: Number(votes), priority: Number(votes) };
       });

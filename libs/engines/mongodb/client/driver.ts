@@ -2,5 +2,5 @@ import { createRequire } from 'node:module';
 
 const require = createRequire(import.meta.url);
 
-/** The driver, loaded when it is first used: who has no MongoDB is spared its memory. */
+/** Loaded lazily, to save memory in installations without MongoDB. */
 export const driver = (): typeof import('mongodb') => require('mongodb');

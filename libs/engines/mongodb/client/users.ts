@@ -3,11 +3,11 @@ import type { AccessFact } from '../../../members/auth/users.ts';
 import type { AccessKeeper } from '../../../members/steps/users.ts';
 
 /**
- * Users of MongoDB. All of them are in the database of applications, and have the version of their password in their `customData`. A
- * database belongs to who may do everything in it, and is there as soon as somebody writes to it.
+ * User management. All users live in the application database, with their password version in `customData`. A
+ * database's owner is the user with `dbOwner`. MongoDB creates a database on its first write.
  */
 
-/** The database of applications, and their user. */
+/** The name of the application database and user. */
 export const app = 'app';
 
 const ownerRole = 'dbOwner';
@@ -21,7 +21,7 @@ export interface KnownUser {
 const owns = ({ roles }: KnownUser): string[] =>
   roles.flatMap(({ role, db }) => (role === ownerRole && db !== app ? db : []));
 
-/** Those that Quorate has made. */
+/** Whether Quorate created the user. */
 const isKept = ({ customData }: KnownUser): boolean => customData?.password !== undefined;
 
 export function accessOf(known: KnownUser[]): AccessFact {
@@ -34,7 +34,7 @@ export function accessOf(known: KnownUser[]): AccessFact {
   };
 }
 
-/** `ask` runs a command in the database of applications. */
+/** `ask` runs a command in the application database. */
 export function accessKeeper(
   ask: (command: Document) => Promise<unknown>,
   users: () => Promise<KnownUser[]>,

@@ -1,17 +1,14 @@
 import { script } from '../../../members/scripts/load.ts';
 
-/** How the process of a member is started, and how it gets a backup: shell scripts, which any image of MongoDB can run. */
+/** The entrypoint and restore scripts. They work in any MongoDB image. */
 
-/**
- * Where a member keeps all that it has. Below /data an image of MongoDB declares volumes of its own, which would hide what is kept
- * there, and end with the container.
- */
+/** Not under /data: MongoDB images declare ephemeral volumes there, which would shadow the PVC. */
 export const dataFolder = '/var/lib/mongodb';
 
-/** Of a backup: what a database is made in, below that. */
+/** The subdirectory in which a restore builds the database. */
 export const restoredFolder = 'restored';
 
-/** Where it finds its certificates, and where it puts them into one file, as MongoDB wants them. */
+/** MongoDB needs the certificate and key in one file, so the script combines them into `tlsPair`. */
 export const tlsFolder = '/etc/mongodb-tls';
 export const tlsPair = `${dataFolder}/tls.pem`;
 

@@ -3,16 +3,16 @@ import type { Disk } from '../../../members/simulator/node.ts';
 import type { SetMember } from '../client/client.ts';
 import type { MemberFact, SetFact } from '../facts.ts';
 
-/** What a member of simulated MongoDB keeps on its volume. */
+/** The state on a simulated member's volume. */
 
 export interface Config extends Pick<SetFact, 'term' | 'version'> {
   members: (SetMember & { isNew?: boolean })[];
 }
 
 export interface Data {
-  /** `null` before it was ever in a replica set. */
+  /** `null` until it joins a replica set. */
   config: Config | null;
-  /** The numbers of the writes that it has, in order, and in which term the last one was made. */
+  /** Write sequence numbers in order, and the term of the last write. */
   writes: number[];
   writtenIn: number;
   /** The last term that it voted in. */
@@ -20,7 +20,7 @@ export interface Data {
   features: string;
   password: string | null;
   access: AccessFact;
-  /** What it has missed, the others do not have any more. */
+  /** It has fallen off the oplog. */
   isStale?: boolean;
 }
 
@@ -36,7 +36,7 @@ export const emptyData = (): Data => ({
   access: structuredClone(noAccess),
 });
 
-/** That of a real member that says this. */
+/** Reconstructs the volume of an observed member. */
 export function dataFrom({ set, features, state, password = null, access = noAccess }: MemberFact): Data {
   const members = [...(set?.voters ?? []), ...(set?.others ?? [])].map((each, index) => ({
     id: index,

@@ -9,34 +9,34 @@ import { canRun, isNewer, type MemberFact, type MongodbSaid, nameOf } from '../f
 import { type Config, type Data, dataFrom, dataOf, emptyData } from './data.ts';
 
 /**
- * MongoDB in small, for simulated worlds: who belongs to the replica set, who leads, and what becomes of writes. Clients write all
- * the time to every member that takes it, and know what was confirmed.
+ * Simulates a replica set: membership, elections and writes. Clients write continuously to every primary, and track
+ * acknowledgements.
  */
 
 interface Server {
   process: Process;
   data: Data;
   isPrimary: boolean;
-  /** It did not find its own host when it started. */
+  /** It could not resolve its own host name at startup. */
   isApart?: boolean;
-  /** For how many ticks it has heard of nobody who leads. */
+  /** Ticks without a primary. */
   ticksAlone: number;
 }
 
-/** So long members wait for the one that led before they elect another one. */
+/** The election timeout. */
 const patienceTicks = 6;
 
 export interface MongodbLikeness extends FamiliarLikeness<MongodbSaid> {
   connect: Connect;
-  /** Confirmed writes that a member lacks which confirms others, and votes of members without data. */
+  /** Reports primaries that lack acknowledged writes, and voters without data. */
   violations(): string[];
-  /** All have started again before DNS knew their hosts. */
+  /** Simulates a restart of all members before their DNS records exist. */
   startWithoutNames(): void;
-  /** One of those that follow was away for too long. */
+  /** Makes one secondary fall off the oplog. */
   makeStale(pick: number): void;
-  /** One member leads, and so many have all that it has. */
+  /** There is exactly one primary, and this many voters. */
   isWhole(members: number): boolean;
-  /** Whether this is true of who leads. */
+  /** Tests the primary's users and databases. */
   hasAccess(is: (access: AccessFact) => boolean): boolean;
 }
 
@@ -52,7 +52,6 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
   const selfIn = ({ process, data, isApart }: Server) =>
     isApart ? undefined : data.config?.members.find((member) => nameOf(member.host) === process.name);
   const votersOf = ({ members }: Config) => members.filter(({ votes }) => votes);
-  /** Of those that vote in this config, the ones that run. */
   const votersUp = (config: Config) =>
     up().filter(
       ({ process, isApart }) =>
@@ -60,7 +59,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
     );
   const isMajority = (some: unknown[], config: Config) => some.length * 2 > votersOf(config).length;
 
-  /** Whoever runs learns of a newer config from those that belong to it, and that it is in one. */
+  /** Propagates newer configs to running members. Contact from a peer also lets a member find itself in the set. */
   function learn(): void {
     for (const server of up()) {
       const { config } = server.data;
@@ -68,7 +67,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
       const names = config.members.map(({ host }) => nameOf(host));
       if (selfIn(server))
         for (const other of up()) if (names.includes(other.process.name)) delete other.isApart;
-      // Also those that were in it before, and do not know yet that they are not any more.
+      // Includes removed members that do not know it yet.
       for (const other of up()) {
         const knows = other.data.config?.members.map(({ host }) => nameOf(host)) ?? [];
         const isHeard =
@@ -84,7 +83,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
     data.writtenIn < other.data.writtenIn ||
     (data.writtenIn === other.data.writtenIn && data.writes.length < other.data.writes.length);
 
-  /** Whether it leads from now on: most of those that vote agree, none of whom has more than it has. */
+  /** Holds an election. The candidate needs a majority of voters that are not ahead of it. */
   function stand(candidate: Server): boolean {
     const { config, votedIn } = candidate.data;
     const self = selfIn(candidate);
@@ -124,7 +123,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
       const leader = leaderOf(server);
       if (!leader?.data.config || leader === server || !selfIn(server) || server.data.isStale) continue;
       server.isPrimary = false;
-      // Now and then one of them is behind.
+      // Occasionally a secondary lags.
       const behind = (given + server.process.name.length + up().indexOf(server)) % 3 === 0 ? 1 : 0;
       const { writes, writtenIn, features, password, access } = structuredClone(leader.data);
       const isBeginning = server.data.writes.every((write, index) => write === writes[index]);
@@ -159,11 +158,10 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
     const has = new Set(writes);
     const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.writes ?? []));
     const missing = [...confirmed].filter((number) => !has.has(number));
-    // What no volume has any more is nobody's fault, and not to be found again.
+    // A write that survives on no volume is unrecoverable, and not a violation.
     for (const number of missing) confirmed.delete(number);
     const lost = missing.filter((number) => kept.has(number));
-    if (lost.length > 0)
-      violations.push(`${name} confirms writes without the confirmed ones ${lost.join(', ')}`);
+    if (lost.length > 0) violations.push(`primary ${name} lacks the acknowledged writes ${lost.join(', ')}`);
   }
 
   function factOf(server: Server): MemberFact {
@@ -204,7 +202,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
     }
     async function atPrimary(): Promise<Server & { data: { config: Config } }> {
       const server = await at();
-      if (!server.isPrimary || !server.data.config) throw mongoError('MONGODB_BUSY', `${ip} does not lead`);
+      if (!server.isPrimary || !server.data.config) throw mongoError('MONGODB_BUSY', `${ip} is not primary`);
       return server as Server & { data: { config: Config } };
     }
     return {
@@ -218,7 +216,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
       async reconfigure(change, isForced = false) {
         const { data } = isForced ? await at() : await atPrimary();
         const config = data.config;
-        if (!config) throw mongoError('MONGODB_REFUSED', 'it is in no replica set');
+        if (!config) throw mongoError('MONGODB_REFUSED', 'not in a replica set');
         const wanted = change(config.members.map(({ isNew: _isNew, ...member }) => member));
         if (!wanted) return false;
         const members = wanted.map((member) => {
@@ -239,12 +237,13 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
         copy();
         const { config, writes } = data;
         const whole = votersUp(config).filter((each) => each.data.writes.length === writes.length);
-        if (!isMajority(whole, config)) throw mongoError('MONGODB_BUSY', 'most have yet to get its writes');
+        if (!isMajority(whole, config))
+          throw mongoError('MONGODB_BUSY', 'the writes have not reached a majority yet');
       },
       async handOver() {
         const server = await atPrimary();
         const heir = votersUp(server.data.config).find((each) => each !== server && !isBehind(each, server));
-        if (!heir) throw mongoError('MONGODB_BUSY', 'nobody has all that it has');
+        if (!heir) throw mongoError('MONGODB_BUSY', 'no secondary has caught up');
         const { config } = server.data;
         Object.assign(server, { isPrimary: false });
         heir.data.votedIn = Math.max(heir.data.votedIn, config.term) + 1;
@@ -301,7 +300,7 @@ export function mongodbLikeness(disks: () => Map<string, Disk> = () => new Map()
       disk['data'] ??= emptyData();
       const data = disk['data'] as Data;
       if (data.features !== '' && !canRun(versionOf(process), data.features))
-        return `the data has the features of ${data.features}`;
+        return `the data has FCV ${data.features}`;
       servers.set(name, { process, data, isPrimary: disk['isPrimary'] === true, ticksAlone: 0 });
       delete disk['isPrimary'];
       return undefined;

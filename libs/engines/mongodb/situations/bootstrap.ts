@@ -6,7 +6,7 @@ import { createMember } from '../../../members/steps/plan.ts';
 import { initiate, setPassword } from '../steps/plan.ts';
 import { isLiving, type World } from '../topology.ts';
 
-/** How a replica set begins: with one member, which leads at once. All others join it. */
+/** A replica set is bootstrapped with one member, which becomes primary. The others then join. */
 
 export const notBegun = notBegunWith<World>(() => 1);
 
@@ -19,21 +19,21 @@ export const forming: Situation<World> = {
     const name = memberName(cluster.name, number);
     const first = members.find((member) => member.number === number);
     if (!first?.pod) {
-      const why = 'the replica set begins with it';
-      return { message: `${name} is started: ${why}`, steps: createMember(world, number, undefined, why) };
+      const why = 'bootstrapping the replica set';
+      return { message: `starting ${name}: ${why}`, steps: createMember(world, number, undefined, why) };
     }
     if (isLiving(first) && first.said.state === 'new') {
-      const why = `${name}: becomes a replica set of one member, which others join`;
+      const why = `${name}: initiating a single-member replica set for the others to join`;
       return { message: why, steps: [initiate(world, first, why)], requeueAfterMs: 200 };
     }
     if (!isLiving(first) || first.said.state !== 'primary')
       return {
-        message: `waiting until ${name} takes writes`,
+        message: `waiting for ${name} to become primary`,
         about: [name],
         steps: mendUnformed(world),
         requeueAfterMs: 500,
       };
-    const why = `${name} takes writes: the replica set has formed`;
+    const why = `bootstrap complete: ${name} is primary`;
     return {
       message: why,
       steps: [...setPassword(world, first), recordNotes(world, { ...notes, formed: true }, why)],

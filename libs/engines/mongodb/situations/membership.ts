@@ -7,50 +7,50 @@ import { mostVoters } from '../facts.ts';
 import { giveVote, goOnAlone, handOver, join, leave, remove, setPassword, stepUp } from '../steps/plan.ts';
 import { hasData, isLiving, type Member, namesIn, silentIn, type World } from '../topology.ts';
 
-/** Who belongs to the replica set. One joins or leaves at a time. */
+/** Replica set membership changes, one at a time. */
 
-/** A member whose volume was emptied has forgotten for what it voted, so it does not begin with that. */
+/** A voter with a wiped volume has forgotten its votes, so it must not start. */
 export const votersNoted = votersNotedBy<World>(
   ({ primary, set }) => (primary ? set?.voters : undefined),
   'one of them comes back without its data',
 );
 
-/** The word of a person, on a pod: it goes on with what it has, and the others join it. */
+/** The role label with which the user picks the member to force-reconfigure around. */
 const chosen = 'primary';
 
 /**
- * Most of those that vote are gone for good. What only they had is lost, and whoever would go on alone would say that it is not. So a
- * person decides.
+ * A majority of voters is permanently lost. Continuing would silently drop the writes that only they had, so the user
+ * decides.
  */
 export const majorityLost: Situation<World> = {
   reason: 'MajorityLost',
   decide(world) {
     const { set, members, primary } = world;
     const voters = set?.voters ?? [];
-    // Who has yet to join has nothing.
+    // A member that has not joined has no data.
     const left = members.filter((member) => hasData(member) && member.said?.state !== 'new');
     const voting = left.filter(({ name }) => voters.includes(name));
     const isLost = set ? voting.length * 2 <= voters.length : left.length === 0;
     if (primary || !isLost) return undefined;
     const evidence = set
-      ? `${voting.length} of ${voters.length} members that vote still have their data: no majority`
-      : 'the data of all its members is gone';
+      ? `no majority: ${voting.length} of ${voters.length} voting members still have their data`
+      : 'all members have lost their data';
     const member = left.filter(isLiving).find(({ pod }) => pod.role === chosen);
     if (member) {
-      const why = `${member.name} goes on with what it has: its label ${labels.role} says so`;
+      const why = `forcing a reconfig with ${member.name} as the only member, as its ${labels.role} label requests`;
       const steps = [goOnAlone(world, member, why), ...takeRole(world, chosen)];
       return { message: why, steps, requeueAfterMs: 500 };
     }
-    const goOn = `to go on with what one of them has: kubectl label pod NAME ${labels.role}=${chosen}`;
+    const goOn = `to continue with the data of one member: kubectl label pod NAME ${labels.role}=${chosen}`;
     return {
       message: evidence,
       about: voters,
       blocked: {
-        rule: 'members that may lack confirmed writes go on without the others only when a person says so',
+        rule: 'a forced reconfig can lose acknowledged writes, so it is never automatic',
         evidence,
         action: left.some(isLiving)
           ? `restore a backup; or, ${goOn}`
-          : 'restore a backup; or delete the resource and create it again for an empty replica set',
+          : 'restore a backup; or, for an empty replica set, delete and recreate the resource',
       },
       requeueAfterMs: 10_000,
     };
@@ -58,19 +58,19 @@ export const majorityLost: Situation<World> = {
 };
 
 /**
- * Where DNS does not know a member's own host when it starts, the member takes itself for none of the replica set, until another one
- * comes to it. Where all do, none comes.
+ * A member that cannot resolve its own host name at startup considers itself removed until a peer contacts it. If that
+ * happens to all members, none ever does.
  */
 export const allApart: Situation<World> = {
   reason: 'AllApart',
   decide(world) {
-    // Who has yet to join has nothing to tell them.
+    // A member that has not joined cannot contact them.
     const known = world.members.filter(isLiving).filter(({ said }) => said.state !== 'new');
     if (known.length === 0 || known.some(({ said }) => said.state !== 'apart')) return undefined;
-    const why = 'it did not find its own host when it started, and no other member does, so it starts again';
+    const why = 'restarting it, because no member could resolve its own host name at startup';
     const pods = known.map(({ pod }) => pod).filter(({ deleting }) => !deleting);
     return {
-      message: 'no member knows any more that it is one: they start again',
+      message: 'no member finds itself in the replica set config: restarting them',
       about: pods.map(({ name }) => name),
       steps: pods.map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`)),
       requeueAfterMs: 500,
@@ -79,8 +79,8 @@ export const allApart: Situation<World> = {
 };
 
 /**
- * They elect one by themselves, when they have not heard of the last one for a while. Where Kubernetes says that its process has ended,
- * there is nothing to wait for. If it leads nevertheless, it only hands over.
+ * Members hold an election after a timeout. If Kubernetes reports that the primary's process has exited, this skips the
+ * wait. If the primary is in fact running, it merely steps down.
  */
 export const electing: Situation<World> = {
   reason: 'Electing',
@@ -92,17 +92,20 @@ export const electing: Situation<World> = {
     const { steps = [] } = correctingDown.decide(world) ?? {};
     const waits = { about, steps, requeueAfterMs: 500 };
     if (pods.some(({ name, ready }) => name === before && ready))
-      return { ...waits, message: `${before} leads by the word of the others, and does not answer` };
+      return {
+        ...waits,
+        message: `${before} does not respond, but the other members still see it as primary`,
+      };
     const voters = members.filter(isLiving).filter(({ name }) => set?.voters.includes(name));
     const able = voters.filter(({ said, pod }) => said.state === 'secondary' && !pod.deleting);
     if (able.length === 0 || !set || voters.length * 2 <= set.voters.length)
-      return { ...waits, message: 'no member leads: waiting until they elect one' };
-    const why = `${before ?? 'nobody'} leads${before ? ' no more' : ''}: one that has all data takes over`;
+      return { ...waits, message: 'no primary: waiting for an election' };
+    const why = `${before ?? 'no member'} is${before ? ' no longer' : ''} primary: stepping up a secondary that has all data`;
     return { ...waits, message: why, steps: [...steps, stepUp(before, able, why)] };
   },
 };
 
-/** Its data is gone, so it has forgotten how it voted. It never returns under its name: another one takes its place. */
+/** A member without its data has forgotten its votes, so it is replaced under a new name. */
 export const memberGone: Situation<World> = {
   reason: 'MemberGone',
   decide(world) {
@@ -113,17 +116,17 @@ export const memberGone: Situation<World> = {
     const isOurs = (name: string) => memberNumber(cluster.name, name) !== undefined;
     const gone = namesIn(set).find((name) => isOurs(name) && !isThere(name));
     if (gone !== undefined) {
-      const why = `${gone}: its data is gone, so it is no member any more`;
+      const why = `${gone}: its data is lost; removing it from the replica set`;
       return { message: why, steps: [leave(world, primary, gone, why)], requeueAfterMs: 200 };
     }
     const pod = members.find((member) => !hasData(member) && member.pod?.deleting === false)?.pod;
     if (!pod) return undefined;
-    const why = `pod ${pod.name}: its claim is gone, and it gets no other one`;
+    const why = `pod ${pod.name}: its PVC is gone and will not be recreated`;
     return { message: why, steps: [deletePod(pod, why)], requeueAfterMs: 300 };
   },
 };
 
-/** Another member takes its place, as soon as two have all data and no other one is missed. */
+/** Replaces a stale member once two members are current and no other is down. */
 export const staleReplaced: Situation<World> = {
   reason: 'MemberStale',
   decide(world) {
@@ -132,14 +135,14 @@ export const staleReplaced: Situation<World> = {
     if (!primary || !member || members.filter(({ said }) => said?.isCurrent).length < 2) return undefined;
     const others = silentIn(world).filter((name) => ![member, ...more].some((each) => each.name === name));
     if (others.length > 0 || pods.some((pod) => pod !== member.pod && pod.deleting)) return undefined;
-    const why = `${member.name}: ${cannotCatchUp}, so another one takes its place`;
+    const why = `${member.name}: ${cannotCatchUp}; replacing it`;
     return { message: why, steps: remove(world, primary, member, why), requeueAfterMs: 500 };
   },
 };
 
-const cannotCatchUp = 'the others do not have all writes any more that it has missed';
+const cannotCatchUp = 'it has fallen off the oplog';
 
-/** Whoever is surplus and does not serve goes first, and then who came last. */
+/** Scale-in removes unavailable members first, then the newest. */
 export const leaving: Situation<World> = {
   reason: 'Leaving',
   decide(world) {
@@ -155,18 +158,18 @@ export const leaving: Situation<World> = {
     if (!member || others.length > 0 || pods.some((pod) => pod !== member.pod && pod.deleting))
       return undefined;
     const { name } = member;
-    const why = `${name}: ${members.length} members, ${template.members} wanted`;
+    const why = `${name}: ${members.length} members, ${template.members} desired`;
     if (member === primary)
       return {
         message: why,
-        steps: [handOver(primary, `${name} hands over, and leaves`)],
+        steps: [handOver(primary, `${name}: stepping down before its removal`)],
         requeueAfterMs: 500,
       };
     return { message: why, steps: remove(world, primary, member, why), requeueAfterMs: 500 };
   },
 };
 
-/** All that are missing are started at once; and one more, where only one has all data, and another one never gets it. */
+/** Starts all missing members at once. Adds an extra one if a member is stale and only one is current. */
 export const growing: Situation<World> = {
   reason: 'Growing',
   decide(world) {
@@ -177,7 +180,7 @@ export const growing: Situation<World> = {
     const missing = template.members + Number(isAlone) - members.length;
     if (missing <= 0) return undefined;
     const last = highestNumber(world);
-    const why = `${members.length} members, ${template.members} wanted`;
+    const why = `${members.length} members, ${template.members} desired`;
     return {
       message: why,
       steps: [
@@ -191,7 +194,7 @@ export const growing: Situation<World> = {
   },
 };
 
-/** When all that are members have their data, the next one joins, without a vote. */
+/** Adds the next member as a non-voter, once the existing ones have synced. */
 export const joining: Situation<World> = {
   reason: 'Joining',
   decide(world) {
@@ -202,14 +205,14 @@ export const joining: Situation<World> = {
     if (members.some((member) => isIn(member) && !isDone(member))) return undefined;
     const next = members.filter(isLiving).find((member) => !isIn(member) && !member.pod.deleting);
     if (!next) return undefined;
-    const why = `${next.name}: joins, and gets the data of the others`;
+    const why = `${next.name}: joining the replica set for an initial sync`;
     return { message: why, steps: [join(world, primary, next, why)], requeueAfterMs: 300 };
   },
 };
 
 /**
- * Whoever has joined votes as soon as it has its data; of more than can vote, one takes the place of one that has left. MongoDB could
- * hold a vote back by itself, but not in 4.4, and it would not tell whose.
+ * A synced member gets a vote as soon as one is free. MongoDB can withhold the vote itself, but not in 4.4, and it does
+ * not report for which member.
  */
 export const voting: Situation<World> = {
   reason: 'Voting',
@@ -220,7 +223,7 @@ export const voting: Situation<World> = {
       .filter(isLiving)
       .find(({ name, said, pod }) => set.others.includes(name) && said.isCurrent && !pod.deleting);
     if (!next) return undefined;
-    const why = `${next.name}: has the data, and votes from now on`;
+    const why = `${next.name}: synced; making it a voting member`;
     return { message: why, steps: [giveVote(world, primary, next, why)], requeueAfterMs: 200 };
   },
 };

@@ -5,9 +5,9 @@ import { canRun, wantedFeatures } from '../facts.ts';
 import { handOver, setFeatures } from '../steps/plan.ts';
 import { electableIn, type World } from '../topology.ts';
 
-/** Members are brought to another version or to a changed spec, one after another; and to the features of that version. */
+/** Rolling updates for version and spec changes, and FCV changes. */
 
-/** The one that leads comes last, and hands over before. */
+/** The primary goes last, and steps down first. */
 export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
@@ -17,8 +17,8 @@ export const rolling: Situation<World> = {
     if (!primary || members.length === 1 || step?.subject !== primary.name) return decided;
     const { passive } = world.set ?? {};
     if (passive && electableIn(world).every((name) => name === primary.name)) {
-      const evidence = `${primary.name} is to restart, and all other voters have priority 0: ${passive.join(', ')}`;
-      const action = `give one of them a priority with rs.reconfig(); or accept a pause: kubectl delete pod ${primary.name}`;
+      const evidence = `${primary.name} must restart, but all other voters have priority 0: ${passive.join(', ')}`;
+      const action = `raise the priority of one with rs.reconfig(); or accept a short outage: kubectl delete pod ${primary.name}`;
       const blocked: Blocked = {
         rule: 'a primary steps down only if another member can be elected',
         evidence,
@@ -26,19 +26,19 @@ export const rolling: Situation<World> = {
       };
       return { message: evidence, blocked, requeueAfterMs: 10_000 };
     }
-    const why = `${primary.name} hands over before it restarts`;
+    const why = `${primary.name}: stepping down before its restart`;
     return { message: why, steps: [handOver(primary, why)], requeueAfterMs: 500 };
   },
 };
 
-/** Until it is told again, or what keeps it from it is gone, it stays in between. Where it refuses, it says why. */
+/** An unfinished FCV change stays pending until the command is repeated and succeeds. A rejection gives the reason. */
 export const featuresBetween: Situation<World> = {
   reason: 'FeaturesChanging',
   decide({ primary, spec }) {
     const next = primary?.said.nextFeatures;
     if (!primary || next === undefined) return undefined;
     const wanted = spec.featureCompatibilityVersion ?? next;
-    const why = `the features of ${wanted} are not in use yet on all members`;
+    const why = `the change to FCV ${wanted} has not completed on all members`;
     return { message: why, steps: [setFeatures(primary, wanted, why)], requeueAfterMs: 5000 };
   },
 };
@@ -49,19 +49,19 @@ export const featuresChanged: Situation<World> = {
     const { version } = template;
     const wanted = wantedFeatures(version, features, spec.featureCompatibilityVersion);
     if (!primary || features === '' || features === wanted || !canRun(version, wanted)) return undefined;
-    const why = `all members run ${version}, and use the features of ${wanted} instead of ${features}`;
+    const why = `all members run ${version}; changing the FCV from ${features} to ${wanted}`;
     return { message: why, steps: [setFeatures(primary, wanted, why)], requeueAfterMs: 500 };
   },
 };
 
-/** A version that cannot read the data, or not with the features that are asked for. */
+/** The version does not support the current or the requested FCV. */
 export const versionRefused: Situation<World> = {
   reason: 'VersionRefused',
   decide({ askedVersion, template, features, spec: { featureCompatibilityVersion: asked } }) {
     if (features === '') return undefined;
     const refuse = (evidence: string, action: string) => {
       const blocked: Blocked = {
-        rule: 'a member never begins with data that it cannot read',
+        rule: 'a member is never started on data that it cannot read',
         evidence,
         action,
       };
@@ -69,11 +69,11 @@ export const versionRefused: Situation<World> = {
     };
     if (asked !== undefined && !canRun(template.version, asked))
       return refuse(
-        `${template.version} does not have the features of ${asked}`,
+        `${template.version} does not support FCV ${asked}`,
         'correct spec.featureCompatibilityVersion, or remove it',
       );
     if (canRun(askedVersion, features)) return undefined;
-    const evidence = `the data has the features of ${features}, and ${askedVersion} cannot read it`;
+    const evidence = `the data has FCV ${features}, which ${askedVersion} cannot read`;
     if (partsOf(askedVersion).major < partsOf(features).major)
       return refuse(
         evidence,
@@ -82,7 +82,7 @@ export const versionRefused: Situation<World> = {
     return refuse(
       evidence,
       asked === undefined
-        ? `go there by way of each major version: first the one after ${features}`
+        ? `upgrade one major version at a time, starting with the one after ${features}`
         : 'remove spec.featureCompatibilityVersion, or raise it',
     );
   },

@@ -8,32 +8,31 @@ import { isMongoError } from '../errors.ts';
 import { mostVoters, nameOf } from '../facts.ts';
 import { modeIn } from '../tls.ts';
 
-/** Steps on the members themselves. Each looks at them again before it changes anything. */
+/** Steps that act on MongoDB members. Each rechecks its preconditions before acting. */
 
-/** Where a member is spoken to. */
 export interface Place {
   ip: string;
 }
 
 export interface Named extends Place {
-  /** Under which the others find a member, with its port. */
+  /** The member's `host:port` in the replica set config. */
   host: string;
 }
 
 export interface StepUp {
-  /** Whose process has ended. */
+  /** The former primary, whose process has exited. */
   before: string | null;
-  /** Who may lead now. */
+  /** The candidates. */
   ips: string[];
 }
 
 export interface Join extends Named {
-  /** No other member ever had it. */
+  /** Never reused. */
   id: number;
 }
 
 export interface GiveVote extends Named {
-  /** Where the member is spoken to that gets the vote. */
+  /** The member that gets the vote. */
   memberIp: string;
 }
 
@@ -42,14 +41,13 @@ export interface SetFeatures extends Place {
 }
 
 export interface SetPassword extends Place {
-  /** Of the Secret that has it. */
+  /** The version of the password Secret. */
   version: string;
 }
 
 const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
 const done: StepOutcome = { outcome: 'done' };
 
-/** How long a member may take for a step, in milliseconds. */
 const timeoutMs = 8000;
 
 const isAt =
@@ -63,7 +61,7 @@ export function mongodbSteps(
   connect: Connect,
   passwordsOf: (ip: string) => Passwords | undefined,
 ): Record<string, StepAction> {
-  /** What a member cannot do yet, the next pass finds out. */
+  /** Leaves transient errors to the next reconcile. */
   async function at(
     { ip }: Place,
     { signal }: ActContext,
@@ -81,7 +79,7 @@ export function mongodbSteps(
   }
 
   return {
-    /** Other passwords are for `setPassword`; only the next mode of TLS is taken here. */
+    /** Applies only the TLS mode. `setPassword` handles password changes. */
     takeConfig: takeConfig(async (ip, text, signal) => {
       const mode = modeIn(text);
       if (mode === 'disabled') return;
@@ -92,7 +90,7 @@ export function mongodbSteps(
     initiate: ({ host, ...place }: Named, context) =>
       at(place, context, async (member) => {
         const { state } = await member.look();
-        if (state !== 'new') return moved(`it is ${state} by now`);
+        if (state !== 'new') return moved(`the member's state is now ${state}`);
         await member.initiate(host);
         return done;
       }),
@@ -102,7 +100,7 @@ export function mongodbSteps(
         const hasJoined = await primary.reconfigure((members) =>
           members.some(isAt(host)) ? undefined : [...members, { id, host, votes: false }],
         );
-        return hasJoined ? done : { outcome: 'nothing', detail: 'it is a member already' };
+        return hasJoined ? done : { outcome: 'nothing', detail: 'already a member' };
       }),
 
     leave: ({ host, ...place }: Named, context) =>
@@ -110,29 +108,31 @@ export function mongodbSteps(
         const hasLeft = await primary.reconfigure((members) =>
           members.some(isAt(host)) ? members.filter((each) => !isAt(host)(each)) : undefined,
         );
-        // Its data may go next.
+        // Its PVC may be deleted next, so a majority must have all writes.
         await primary.confirm();
-        return hasLeft ? done : { outcome: 'nothing', detail: 'it is no member any more' };
+        return hasLeft ? done : { outcome: 'nothing', detail: 'already removed' };
       }),
 
     giveVote: ({ host, memberIp, ...place }: GiveVote, context) =>
       at({ ip: memberIp }, context, async (member) => {
         const { state, isCurrent } = await member.look();
-        if (!isCurrent) return moved(`it is ${state} by now, and lacks data`);
+        if (!isCurrent) return moved(`the member is no longer caught up (state: ${state})`);
         return at(place, context, async (primary) => {
           const hasVote = await primary.reconfigure((members) => {
             const next = members.filter(isAt(host)).find(({ votes }) => !votes && votesLeft(members));
             return next && members.map((each) => (each === next ? { ...each, votes: true } : each));
           });
-          return hasVote ? done : { outcome: 'nothing', detail: 'it votes already, or no vote is left' };
+          return hasVote
+            ? done
+            : { outcome: 'nothing', detail: 'already a voter, or the voter limit is reached' };
         });
       }),
 
     goOnAlone: ({ host, ...place }: Named, context) =>
       at(place, context, async (member) => {
         const { primary } = await member.look();
-        if (primary !== null) return moved(`${primary} leads by now`);
-        // It may have had no vote yet.
+        if (primary !== null) return moved(`${primary} is now primary`);
+        // It may have been a non-voter.
         const alone = (members: SetMember[]) =>
           members.filter(isAt(host)).map((each) => ({ ...each, votes: true }));
         await member.reconfigure(alone, true);
@@ -145,13 +145,13 @@ export function mongodbSteps(
         return done;
       }),
 
-    /** The first that has all that the others have. One that knows better by now says so. */
+    /** Tries each candidate until one is elected. Skips those that already know a new primary. */
     async stepUp({ before, ips }: StepUp, context) {
       const refused: string[] = [];
       for (const ip of ips) {
         const asked = at({ ip }, context, async (member) => {
           const { primary } = await member.look();
-          if (primary !== null && primary !== before) return moved(`${primary} leads by now`);
+          if (primary !== null && primary !== before) return moved(`${primary} is now primary`);
           await member.stepUp();
           return done;
         });

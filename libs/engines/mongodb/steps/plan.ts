@@ -5,11 +5,11 @@ import { clientPort } from '../ports.ts';
 import type { Living, Member, World } from '../topology.ts';
 import type { GiveVote, Join, Named, Place, SetFeatures, SetPassword, StepUp } from './index.ts';
 
-/** Makes the steps of a plan that are about the replica set. Pure. */
+/** Builds plan steps for the replica set. */
 
 export const placeOf = ({ pod }: Living): Place => ({ ip: pod.ip ?? '' });
 
-/** Under which the others find a member: a name, since its address changes. */
+/** A DNS name, because pod IPs change. */
 export const hostOf = ({ cluster }: World, number: number): string =>
   `${memberHost(cluster, number)}:${clientPort}`;
 
@@ -53,7 +53,7 @@ export function stepUp(before: string | null, members: Living[], why: string): S
   return { step: 'stepUp', why, args };
 }
 
-/** Whoever is no member any more has nothing that is needed. */
+/** Once removed from the replica set, a member has no data that is needed. */
 export function remove(world: World, primary: Living, member: Member, why: string): Step[] {
   const { name, pod, claim } = member;
   return [
@@ -68,10 +68,10 @@ export function setFeatures(primary: Living, version: string, why: string): Step
   return { step: 'setFeatures', why, args };
 }
 
-/** Lets clients in with the password of now, where that is not known to the members. */
+/** Sets the application user's password if it is outdated. */
 export function setPassword({ facts }: World, primary: Living): Step[] {
   const version = facts.password?.ok ? facts.password.value?.version : undefined;
   if (version === undefined || primary.said.password === version) return [];
   const args: SetPassword = { ...placeOf(primary), version };
-  return [{ step: 'setPassword', why: 'clients come as "app", with the password of now', args }];
+  return [{ step: 'setPassword', why: 'setting the current password for user "app"', args }];
 }
