@@ -1,11 +1,11 @@
 import type { z } from 'zod';
 import { propertyLine, propertyProblem } from '../../members/spec/properties.ts';
 
-/** `spec.config`: ZooKeeper's own settings, as in zoo.cfg. Pure. */
+/** Validates and renders `spec.config`. */
 
 type Settings = Record<string, unknown>;
 
-/** Settings that Quorate makes itself; with another value members would lose each other, or confirmed writes. */
+/** Managed by Quorate. Another value would disconnect the members or lose acknowledged writes. */
 const own = new Set([
   ...['dataDir', 'dataLogDir', 'clientPort', 'clientPortAddress', 'dynamicConfigFile', 'peerType'],
   ...['reconfigEnabled', 'standaloneEnabled', 'quorumListenOnAllIPs', 'electionAlg', 'electionPortBindRetry'],
@@ -34,12 +34,12 @@ export function checkSettings(settings: Settings, context: z.RefinementCtx): voi
 function problemOf(name: string, value: unknown): string | undefined {
   if (isOwn(name)) return 'Quorate sets this itself: remove it';
   if (name === 'jute.maxbuffer')
-    return 'is for Java: set JAVA_TOOL_OPTIONS in spec.pod.env to -Djute.maxbuffer=…';
-  if (!/^[A-Za-z][A-Za-z0-9_.]*$/.test(name)) return 'is no setting of ZooKeeper';
+    return 'is a JVM property: set JAVA_TOOL_OPTIONS in spec.pod.env to -Djute.maxbuffer=…';
+  if (!/^[A-Za-z][A-Za-z0-9_.]*$/.test(name)) return 'is not a ZooKeeper setting';
   return propertyProblem(value);
 }
 
-/** As zoo.cfg has them. */
+/** Renders the settings in zoo.cfg format. */
 export const configText = (settings: Settings = {}): string =>
   Object.entries(settings)
     .sort(([a], [b]) => (a < b ? -1 : 1))

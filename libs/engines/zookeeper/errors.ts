@@ -1,6 +1,5 @@
 import { entry, errorsOf } from '../../errors/catalogue.ts';
 
-/** The errors of ZooKeeper's servers. */
 export const { make: zookeeperError, is: isZookeeperError } = errorsOf({
   ZOOKEEPER_UNREACHABLE: entry(
     true,

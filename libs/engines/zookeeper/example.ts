@@ -6,12 +6,12 @@ export const example: Example = {
   servers,
   tries: [
     [
-      'Look at it; describe says what was done and why:',
+      'Inspect the cluster; describe shows what Quorate did and why:',
       'kubectl get zookeepers,pods && kubectl describe zookeeper example-zookeeper',
     ],
-    ['Grow it to five members:', 'kubectl scale zookeeper example-zookeeper --replicas=5'],
+    ['Scale out to five members:', 'kubectl scale zookeeper example-zookeeper --replicas=5'],
     [
-      'Take a member away with its disk, and watch another one take its place:',
+      'Delete a member with its PVC, and watch Quorate replace it:',
       'kubectl delete pod/example-zookeeper-1 pvc/example-zookeeper-1 --wait=false && npx quorate status --watch',
     ],
   ],

@@ -16,7 +16,7 @@ server.3=locks-3.locks.default.svc:2888:3888:participant
 server.4=locks-4.locks.default.svc:2888:3888:observer
 version=20000013f`;
 
-test('a server tells who votes', () => {
+test('a server reports the voters', () => {
   assert.deepEqual(readServer(srvr, conf), {
     version: '3.9.6',
     role: 'follower',
@@ -25,7 +25,7 @@ test('a server tells who votes', () => {
   });
 });
 
-test('a server without a majority tells nothing', () => {
+test('a server without a quorum reports no status', () => {
   const silent = 'This ZooKeeper instance is not currently serving requests\n';
   assert.equal(readServer(silent, silent), undefined);
 });

@@ -1,21 +1,21 @@
 import type { Answer } from '../../reconciler/contract.ts';
 
-/** What a server of ZooKeeper says, as a fact. What changes while nothing happens is left out. Pure. */
+/** Facts reported by a ZooKeeper server. Values that change in a steady state are omitted. */
 
-/** A server without a majority says nothing of itself: that is an error, `ZOOKEEPER_LEADERLESS`. */
+/** A server without a quorum yields the error `ZOOKEEPER_LEADERLESS`. */
 export type ZookeeperSaid = Answer<ServerFact>;
 
 export interface ServerFact {
   version: string;
-  /** A `follower` may also be a server that has no vote yet, or none any more. */
+  /** A `follower` may be a non-voter. */
   role: string;
-  /** The members that vote, by the latest configuration that was confirmed. */
+  /** From the last committed configuration. */
   voters: string[];
-  /** The number of that configuration, as 16 hexadecimal digits, so that texts can be compared. */
+  /** The config version, padded to 16 hex digits so that it sorts as a string. */
   configuration: string;
 }
 
-/** Of its answers to the commands `srvr` and `conf`; `undefined` where it does not serve. */
+/** Parses the output of `srvr` and `conf`. Returns `undefined` if the server is not serving. */
 export function readServer(srvr: string, conf: string): ServerFact | undefined {
   const version = /^Zookeeper version: (\d+(?:\.\d+)*)/m.exec(srvr)?.[1];
   const role = /^Mode: (\w+)/m.exec(srvr)?.[1];

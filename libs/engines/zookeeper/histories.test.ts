@@ -12,7 +12,7 @@ import { zookeeperSpec } from './resource.ts';
 import { zookeeperRules } from './rules.ts';
 import { zookeeperLikeness } from './simulator/simulator.ts';
 
-test('whatever happens, the members that are asked for vote, and no confirmed write is lost', () =>
+test('under random faults, the voters converge to the spec and no acknowledged write is lost', () =>
   tellStories(
     {
       file: 'libs/engines/zookeeper/histories.test.ts',

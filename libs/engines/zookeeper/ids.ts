@@ -3,21 +3,20 @@ import type { ClusterName } from '../../members/names.ts';
 import { ports } from './pod/start.ts';
 
 /**
- * ZooKeeper knows its servers by small numbers, and members are numbered without an end. So an id follows from the number of a
- * member, and comes again after 254 others: a number whose id is still another member's is left out. Pure.
+ * Server IDs are small, but member numbers grow without bound. So IDs wrap around after 254, and a number whose ID is
+ * still in use is skipped.
  */
 
-/** 255 is not for servers of a cluster that has nodes with a time to live ("Administrator's Guide"). */
+/** ID 255 is not allowed with TTL nodes ("Administrator's Guide"). */
 const mostIds = 254;
 
 export const idOf = (number: number): number => ((number - 1) % mostIds) + 1;
 
-/** The first number after `last` whose id none of these has. */
+/** The first number after `last` whose ID is free. */
 export function nextNumber(last: number, taken: number[]): number {
   const next = last + 1;
   return taken.some((number) => idOf(number) === idOf(next)) ? nextNumber(next, taken) : next;
 }
 
-/** A member that votes, as ZooKeeper's configuration has it. */
 export const voterLine = (cluster: ClusterName, number: number): string =>
   `server.${idOf(number)}=${memberHost(cluster, number)}:${ports.peer}:${ports.election}:participant`;

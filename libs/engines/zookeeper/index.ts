@@ -7,7 +7,6 @@ import { zookeeperRules } from './rules.ts';
 import { zookeeperLikeness } from './simulator/simulator.ts';
 import { zookeeperSteps } from './steps/index.ts';
 
-/** ZooKeeper. runbook.ts says how it is operated. */
 export const engine = defineEngine({
   planner,
   rules: zookeeperRules,

@@ -7,7 +7,7 @@ export const downloads: Downloads = {
   lists: Object.fromEntries(
     ['3.8.6', '3.9.6'].map((version) => [version, join(folder, `${version}.sha256`)]),
   ),
-  // As in its own image.
+  // The layout of the official image.
   folders: (version) => ({ [`/apache-zookeeper-${version}-bin/lib`]: '.', '/conf': join(folder, 'conf') }),
 };
 

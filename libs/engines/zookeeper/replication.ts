@@ -1,7 +1,10 @@
 import type { Tie } from '../../reconciler/contract.ts';
 import type { ZookeeperSaid } from './facts.ts';
 
-/** A server answers only while it follows a leader, which drops whoever does not keep up. So it is the one that says it leads. */
+/**
+ * A follower responds only while connected to the leader, which drops followers that lag. So a responding follower is
+ * in sync.
+ */
 export function tie(said: ZookeeperSaid, name: string, all: Record<string, ZookeeperSaid>): Tie {
   const leader = Object.entries(all).find(([, other]) => other.ok && other.value.role === 'leader')?.[0];
   if (!said.ok) return said.code === 'ZOOKEEPER_LEADERLESS' ? { lag: 'cut off' } : {};

@@ -6,7 +6,7 @@ import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 
-/** More votes only make writes slower. */
+/** More voters only slow down writes. */
 export const mostMembers = 7;
 
 export const zookeeperSpec = z.object({

@@ -19,10 +19,9 @@ import { tie } from './replication.ts';
 import { mostMembers, type ZookeeperSpec, zookeeperResource } from './resource.ts';
 import { listeningWith } from './tls.ts';
 
-/** The numbers of the members that vote when it begins: its own among them where it begins with a vote. */
+/** The numbers of the voters at its first start. Includes its own if it starts as a voter. */
 export type Start = number[];
 
-/** What has to be known of ZooKeeper to make its members. */
 export const zookeeperRules: Rules<ZookeeperSpec, ZookeeperSaid, Start> = {
   name: 'zookeeper',
   resource: zookeeperResource,
@@ -58,14 +57,14 @@ function template(spec: ZookeeperSpec): Template {
   };
 }
 
-/** Whether the server answers so to this request. `isTls`: it hears nothing else. */
+/** A shell test for the server's reply. `isTls`: the server requires TLS. */
 function answers(request: string, answer: string, isTls = false, port = ports.client): string {
   const tls = `printf ${request} | openssl s_client -quiet -connect $HOSTNAME:${port} 2>/dev/null | grep -q ${answer}`;
   const plain = `exec 3<>/dev/tcp/$HOSTNAME/${port}; printf ${request} >&3; grep -q ${answer} <&3`;
   return isTls ? tls : plain;
 }
 
-/** Without a quorum it does not serve. When clients have taken all of `maxCnxns`, only its AdminServer tells. */
+/** Fails without a quorum. Falls back to the AdminServer, which still responds when `maxCnxns` is exhausted. */
 const isServing = (isTls: boolean | undefined): string =>
   [
     answers('srvr', '^Mode:', isTls),
@@ -97,7 +96,7 @@ function process({
     dataFolder,
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     readinessProbe: readinessBy(isServing(tls?.members?.isOnly), 'bash'),
-    // However long it takes to read its data. Its port is open before that.
+    // Effectively no time limit for loading data. A TCP probe would pass too early.
     startupProbe: {
       exec: { command: ['bash', '-c', answers('ruok', 'imok', tls?.members?.isOnly)] },
       periodSeconds: 2,

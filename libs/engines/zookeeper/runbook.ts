@@ -32,9 +32,7 @@ import { dismissing, growing, joining, leaving, votersNoted } from './situations
 import { correcting, majorityLost, renewingSpared, returning } from './situations/recovery.ts';
 import { votingOf, type World } from './topology.ts';
 
-/** How a cluster of ZooKeeper is operated. */
-
-/** Only one begins with a backup: two without could outvote it. The others join. */
+/** A restore bootstraps one member, because two empty ones could outvote it. The others join later. */
 const notBegun = notBegunWith<World>(({ template, resource }) => (resource.origin ? 1 : template.members));
 
 const runbook: Situation<World>[] = [
@@ -69,14 +67,13 @@ const runbook: Situation<World>[] = [
   ]),
 ];
 
-/** Decides what to do for a cluster of ZooKeeper. Pure. */
 export const plan = planBy<ZookeeperSpec, ZookeeperSaid, World>({
   rules: zookeeperRules,
   see: (world) => ({ ...toldWhoVotes(withTlsMode(world)), voting: votingOf(world) }),
   runbook,
   survives: (world, lost) => majorityServes(world, lost, world.voting?.voters ?? []),
   whyIrreplaceable: (world, name) => whyNoMajority(world, name, world.voting?.voters),
-  // A member serves only with a majority, so one that does tells that the cluster does.
+  // A member serves only with a quorum, so one serving member shows that the ensemble is available.
   status: (world, reason, decided) =>
     statusOf({ ...world, rules: { ...world.rules, needed: () => 1 } }, reason, decided),
 });

@@ -26,18 +26,18 @@ for (const [what, holds] of Object.entries(renewals))
   test(what, async () => holds(await storyOf({ members: 3, tls: {} })));
 
 for (const members of [1, 3])
-  test(`${members} members refuse no client before applications can know how to connect`, async () => {
+  test(`${members} members reject no client before the new connection details are published`, async () => {
     const { likeness, ...story } = await storyOf({ members });
     await assertInTime(story);
     assert.deepEqual(likeness.violations(), []);
   });
 
-test('an issuer of cert-manager makes the certificate, until nobody speaks TLS', async () => {
+test('a cert-manager issuer provides the certificate until no member uses TLS', async () => {
   const { likeness, ...story } = await storyOf({ members: 3 });
   await assertIssuedByAnother(story);
   assert.deepEqual(likeness.violations(), []);
 });
 
-test('members that were all away return with nothing but TLS', async () => {
+test('members return TLS-only after a full outage', async () => {
   await assertReturnsWithTls(await storyOf({ members: 3, tls: {} }));
 });

@@ -2,7 +2,7 @@ import type { MemberTls } from '../../members/tls/certificates.ts';
 import { modeOf, onlyTls } from '../../members/tls/modes.ts';
 import { type Listening, tlsFolder, tlsPair } from './pod/start.ts';
 
-/** What the configuration of a member says of its TLS. */
+/** The TLS settings for zoo.cfg. */
 export function listeningWith(tls: MemberTls | undefined): Listening {
   const mode = modeOf(tls);
   if (mode === 0) return { port: 'clientPort', settings: [] };
@@ -18,7 +18,7 @@ export function listeningWith(tls: MemberTls | undefined): Listening {
       ...stores,
       'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory',
       'ssl.clientAuth=none',
-      // All members have one certificate, and only they have one of this authority. So a name would tell no more.
+      // All members share one certificate and this CA signs no other, so hostname verification adds nothing.
       'ssl.quorum.hostnameVerification=false',
       `sslQuorum=${mode > 1}`,
       ...['portUnification', 'client.portUnification', 'admin.portUnification'].map(

@@ -2,23 +2,22 @@ import { type World as AnyWorld, claimOf, isKept, memberNumber } from '../../mem
 import type { ZookeeperSaid } from './facts.ts';
 import type { ZookeeperSpec } from './resource.ts';
 
-/** Who votes, put together from what all servers said. Pure. */
+/** The voter set, merged from the status of all servers. */
 
 export interface World extends AnyWorld<ZookeeperSpec, ZookeeperSaid> {
-  /** `undefined` where no member serves, so that none can tell. */
+  /** `undefined` if no member is serving. */
   voting: Voting | undefined;
 }
 
 export interface Voting {
-  /** The names of the members that vote. */
   voters: string[];
-  /** The number of the configuration that says so. */
+  /** The config version. */
   configuration: string;
-  /** Where the members listen that know it. */
+  /** The members that have this config. */
   ips: string[];
 }
 
-/** The newest configuration that a member tells of: another one may hear of it a moment later. */
+/** Uses the newest reported config, because some members may lag briefly. */
 export function votingOf({ facts, pods }: Pick<AnyWorld, 'facts' | 'pods'>): Voting | undefined {
   const answers = pods.flatMap(({ name, ip }) => {
     const said = facts.members[name] as ZookeeperSaid | undefined;
@@ -36,11 +35,10 @@ export function votingOf({ facts, pods }: Pick<AnyWorld, 'facts' | 'pods'>): Vot
 export const numberIn = ({ cluster }: Pick<AnyWorld, 'cluster'>, name: string): number =>
   memberNumber(cluster.name, name) ?? 0;
 
-/** It runs, or its data is there and it will. */
 export const hasData = (world: AnyWorld, name: string): boolean =>
   world.pods.some((pod) => pod.name === name) || isKept(claimOf(world, numberIn(world, name)));
 
-/** The newest last, as their names cannot be sorted. */
+/** Newest last. Names do not sort numerically. */
 export const byNumber =
   (world: Pick<AnyWorld, 'cluster'>) =>
   (a: { name: string }, b: { name: string }): number =>

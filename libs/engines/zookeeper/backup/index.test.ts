@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'node:test';
 import { copying } from './index.ts';
 
-test('a member begins with its backup, after all that clients have seen, and only once', async (context) => {
+test('a backup is restored once, with a zxid above any that clients have seen', async (context) => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-zookeeper-'));
   context.after(() => rm(folder, { recursive: true }));
   const fetch = async (content: string) => {
@@ -25,5 +25,5 @@ test('a member begins with its backup, after all that clients have seen, and onl
 
   await rm(join(folder, 'version-2'), { recursive: true });
   await fetch('nothing of the kind');
-  await assert.rejects(async () => copying.settle?.(folder), /no snapshot/);
+  await assert.rejects(async () => copying.settle?.(folder), /not a ZooKeeper snapshot/);
 });

@@ -15,13 +15,12 @@ import { zookeeperError } from '../errors.ts';
 import { ports } from '../pod/start.ts';
 import { countNodes, type NodeCounter } from './snapshot-nodes.ts';
 
-/** How long a server may take to say how it is, in milliseconds. */
 const answerTimeoutMs = 5000;
 
-/** The first version that hands out a snapshot while it runs, and takes no harm from it (ZOOKEEPER-4872). */
+/** The first version with safe online snapshots (ZOOKEEPER-4872). */
 const firstVersion = '3.9.4';
 
-/** ZooKeeper's own snapshot: one file, from a follower that has all that was confirmed. */
+/** One native snapshot file, from a follower that has all committed writes. */
 export const copying: Copying = {
   smallest: { members: 1 },
 
@@ -75,7 +74,7 @@ export const copying: Copying = {
   },
 };
 
-/** How each kind of snapshot begins. ZooKeeper tells them by the ends of their names, and begins with nothing where that is wrong. */
+/** The magic bytes of each snapshot format. ZooKeeper goes by the file extension, and starts empty if it is wrong. */
 const endings: [begins: Buffer, ending: string][] = [
   [Buffer.from('ZKSN'), ''],
   [Buffer.from([0x1f, 0x8b]), '.gz'],
@@ -87,20 +86,20 @@ async function endingOf(path: string): Promise<string> {
   try {
     const { buffer } = await file.read(Buffer.alloc(8), 0, 8);
     const found = endings.find(([begins]) => buffer.subarray(0, begins.length).equals(begins));
-    if (!found) throw zookeeperError('ZOOKEEPER_REFUSED', 'the backup is no snapshot of ZooKeeper');
+    if (!found) throw zookeeperError('ZOOKEEPER_REFUSED', 'the backup is not a ZooKeeper snapshot');
     return found[1];
   } finally {
     await file.close();
   }
 }
 
-/** The end of its name is the number of the last transaction in it. */
+/** A snapshot's name ends with its last zxid. */
 const prefix = 'snapshot.';
 
 /**
- * Servers turn clients away that have seen later transactions than theirs, as those of a cluster have that is replaced by its backup.
- * The upper half of a transaction's number counts elections. So the new members go on from the minutes since 1970 there: that is
- * later than whatever was elected before, also after an earlier restore.
+ * Servers reject clients that have seen a higher zxid, as existing clients have after an in-place restore. The upper
+ * half of a zxid is the epoch. Setting it to the Unix time in minutes puts it above every earlier epoch, even that of a
+ * previous restore.
  */
 function later(name: string, nowMs: number): string {
   const elections = BigInt(`0x${name.slice(prefix.length)}`) >> 32n;
@@ -114,7 +113,7 @@ const soon = ({ signal }: Access): AbortSignal =>
 const trusted = (name: string, { tls }: Access): TrustedName | undefined =>
   tls && { authority: tls.authority, name };
 
-/** Resolves when the server has all that was confirmed by now. Answers the number of the last transaction. */
+/** Syncs the server with the leader, and returns its last zxid. */
 async function catchUp(host: string, access: Access): Promise<bigint> {
   const session = await openSession(host, ports.client, soon(access), trusted(host, access));
   try {

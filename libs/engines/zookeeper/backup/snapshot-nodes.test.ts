@@ -15,7 +15,7 @@ const node = (path: string, data: string | null, owner = 0) =>
     ...[Buffer.alloc(44), long(owner), long(7)],
   ]);
 
-/** One session, and one list of who may do what. */
+/** One session and one ACL. */
 const head = [
   ...[Buffer.from('ZKSN'), int(2), long(1), int(1), long(5), int(4000)],
   ...[int(1), long(1), int(1), int(31), text('world'), text('anyone')],
@@ -25,7 +25,7 @@ const snapshot = Buffer.concat([
   ...[text('/'), long(9)],
 ]);
 
-test('nodes are counted that stay when their client goes, however the snapshot comes in blocks', () => {
+test('counts persistent znodes, regardless of block boundaries', () => {
   for (const size of [1, 7, 100, snapshot.length]) {
     const counter = countNodes();
     assert.equal(counter.nodes(), undefined);
@@ -35,7 +35,7 @@ test('nodes are counted that stay when their client goes, however the snapshot c
   }
 });
 
-test('of a snapshot that is packed, nothing is known', () => {
+test('a compressed snapshot gives no count', () => {
   const counter = countNodes();
   counter.update(Buffer.from([0x1f, 0x8b, 8, 0, 0]));
   assert.equal(counter.nodes(), undefined);

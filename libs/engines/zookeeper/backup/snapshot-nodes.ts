@@ -1,17 +1,17 @@
-/** How many nodes a snapshot of ZooKeeper has, read from its blocks as they pass: see FileSnap and DataTree there. Pure. */
+/** Counts the znodes in a streamed snapshot. See FileSnap and DataTree in ZooKeeper. */
 
 const magic = Buffer.from('ZKSN').readInt32BE();
 
-/** No node is that long: what does not end until then is not understood, in bytes. */
+/** In bytes. No znode is this large, so a longer record means an unknown format. */
 const longestPiece = 16 << 20;
 
-/** Four times, three versions, whose it is, and the last change of its children. */
+/** Two zxids, two timestamps, three versions, ephemeralOwner and pzxid. */
 const statBytes = 60;
 const ownerPlace = 44;
 
 export interface NodeCounter {
   update(block: Buffer): void;
-  /** Those that stay until somebody deletes them. `undefined` where the snapshot is not understood, as a packed one is not. */
+  /** Persistent znodes only. `undefined` for an unknown format, such as a compressed snapshot. */
   nodes(): number | undefined;
 }
 
@@ -20,7 +20,7 @@ export function countNodes(): NodeCounter {
   let nodes = 0;
   let state: 'head' | 'nodes' | 'whole' | 'unknown' = 'head';
 
-  /** Reads what comes next. Throws a RangeError where it is not all there yet. */
+  /** Reads the next record. Throws a RangeError if it is incomplete. */
   function readPiece(): void {
     if (state === 'head') {
       const isKnown = rest.readInt32BE(0) === magic;
@@ -29,7 +29,7 @@ export function countNodes(): NodeCounter {
       return;
     }
     const pathBytes = rest.readInt32BE(0);
-    // Behind the last one stands "/". The path of the first is empty.
+    // "/" marks the end. The root's path is empty.
     if (pathBytes === 1) {
       state = 'whole';
       return;
@@ -38,7 +38,7 @@ export function countNodes(): NodeCounter {
     const stat = data + 4 + Math.max(0, rest.readInt32BE(data)) + 8;
     const owner = rest.readBigInt64BE(stat + ownerPlace);
     const end = stat + statBytes;
-    if (end > rest.length) throw new RangeError('it goes on');
+    if (end > rest.length) throw new RangeError('incomplete znode');
     rest = rest.subarray(end);
     if (owner === 0n) nodes += 1;
   }
@@ -59,7 +59,7 @@ export function countNodes(): NodeCounter {
   };
 }
 
-/** Of what comes before the nodes: the sessions, and lists of who may do what. */
+/** The size of everything before the znodes, including sessions and ACLs. */
 function headBytes(head: Buffer): number {
   let place = 16;
   const number = () => {
@@ -74,11 +74,11 @@ function headBytes(head: Buffer): number {
     skip(8);
     for (let entries = number(); entries > 0; entries--) {
       skip(4);
-      // How somebody is known, and who it is.
+      // The ACL scheme and ID.
       skip(number());
       skip(number());
     }
   }
-  if (place > head.length) throw new RangeError('it goes on');
+  if (place > head.length) throw new RangeError('incomplete header');
   return place;
 }

@@ -6,22 +6,22 @@ import { readServer, type ServerFact } from '../facts.ts';
 import { ports } from '../pod/start.ts';
 import { long, openSession, text, types } from './session.ts';
 
-/** What is asked of one server, and told to it. */
+/** The admin client for one server. */
 export interface ZookeeperServer extends Connection<ServerFact> {
   /**
-   * Makes these the members, each as a line of the configuration, where that is still the one of this number. Answers what is in
-   * the way, if anything.
+   * Replaces the membership with these server lines, if the config version still matches. Returns the reason if it
+   * cannot.
    */
   reconfigure(members: string[], configuration: string): Promise<string | undefined>;
 }
 
 export type Connect = ConnectTo<ZookeeperServer>;
 
-/** Numbers for what passes by itself, or has changed since the server was asked. */
+/** Error codes for transient failures and stale preconditions. */
 const obstacles: Record<number, string> = {
-  [-13]: 'too few of these members have all data yet',
-  [-14]: 'another change of the members is under way',
-  [-103]: 'its members have changed meanwhile',
+  [-13]: 'too few members of the new configuration have synced',
+  [-14]: 'another reconfig is in progress',
+  [-103]: 'the membership has changed',
 };
 
 export const connectZookeeper: Connect = (ip, signal, { passwords, tls } = {}) => ({
@@ -47,7 +47,7 @@ export const connectZookeeper: Connect = (ip, signal, { passwords, tls } = {}) =
   },
 });
 
-/** ZooKeeper answers a word of four letters, and closes the connection. */
+/** Sends a four-letter command. The server closes the connection after its reply. */
 export async function command(
   host: string,
   word: string,

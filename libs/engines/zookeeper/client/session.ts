@@ -3,13 +3,13 @@ import { framesOf, openSocket } from '../../../members/client/socket.ts';
 import { zookeeperError } from '../errors.ts';
 
 /**
- * As much of ZooKeeper's own protocol as an operator needs: no client for Node has `reconfig`. Each message is a frame with its
- * length before it; a request has a number and a type, and is answered in order (zookeeper.jute).
+ * A minimal ZooKeeper client, because no Node client supports `reconfig`. Messages are length-prefixed. Each request
+ * has an xid and a type, and replies come in order (zookeeper.jute).
  */
 export interface Session {
-  /** Answers ZooKeeper's number for what went wrong, and 0 where nothing did; and what was asked for. */
+  /** The reply's `code` is 0 on success. */
   request(type: number, body: Buffer): Promise<Reply>;
-  /** Rejects where the password is not that of the superuser. */
+  /** Rejects unless this is the superuser's password. */
   authenticate(password: string): Promise<void>;
   close(): void;
 }
@@ -19,7 +19,7 @@ export interface Reply {
   body: Buffer;
 }
 
-/** The types of requests. */
+/** Request opcodes. */
 export const types = {
   create: 1,
   delete: 2,
@@ -31,7 +31,7 @@ export const types = {
   close: -11,
 };
 
-/** Of the reply to an authentication, whatever number it had. */
+/** The fixed xid of an authentication reply. */
 const authenticationXid = -4;
 
 export const int = (value: number): Buffer => {
@@ -46,13 +46,13 @@ export const long = (value: bigint): Buffer => {
   return bytes;
 };
 
-/** A text, or a row of bytes; `null` is another thing than none. */
+/** Encodes a string or buffer. `null` differs from empty. */
 export const text = (value: string | Buffer | null): Buffer =>
   value === null ? int(-1) : Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
 
 const frame = (...parts: Buffer[]): Buffer => text(Buffer.concat(parts));
 
-/** How long the server keeps a session of which it hears nothing, in milliseconds. */
+/** The session timeout. */
 const sessionMs = 10_000;
 
 export async function openSession(
@@ -65,14 +65,14 @@ export async function openSession(
   const replies = framesOf(socket, 4);
   async function next(): Promise<Buffer> {
     const { value, done } = await replies.next();
-    // A server without a majority hangs up.
+    // A server without a quorum closes the connection.
     if (done) throw zookeeperError('ZOOKEEPER_UNREACHABLE', `${host} has closed the connection`);
     return value.subarray(4);
   }
   let xid = 0;
   async function ask(type: number, body: Buffer, number = ++xid): Promise<Reply> {
     socket.write(frame(int(number), int(type), body));
-    // Whoever asks first is answered first, and no watches are set that would say more.
+    // Replies come in order, and there are no watches whose events could interleave.
     const reply = await next();
     return { code: reply.readInt32BE(12), body: reply.subarray(16) };
   }
@@ -81,7 +81,7 @@ export async function openSession(
     async authenticate(password) {
       const body = Buffer.concat([int(0), text('digest'), text(`super:${password}`)]);
       const { code } = await ask(types.authenticate, body, authenticationXid);
-      if (code !== 0) throw zookeeperError('ZOOKEEPER_REFUSED', `${host}: its password is another one`);
+      if (code !== 0) throw zookeeperError('ZOOKEEPER_REFUSED', `${host}: wrong superuser password`);
     },
     close() {
       socket.end(frame(int(++xid), int(types.close)));

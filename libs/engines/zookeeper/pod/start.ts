@@ -1,19 +1,17 @@
 import { printFunction, script } from '../../../members/scripts/load.ts';
 
-/** How the process of a member is started: a shell script for the official image of ZooKeeper. */
+/** The entrypoint script for the official ZooKeeper image. */
 
 export const ports = { client: 2181, peer: 2888, election: 3888, admin: 8080 };
 
-/** Where a member keeps all that it has. */
 export const dataFolder = '/data';
 
-/** Where it finds its certificate, and where it puts that and its key into one file, as ZooKeeper wants them. */
+/** ZooKeeper needs the certificate and key in one file, so the script combines them into `tlsPair`. */
 export const tlsFolder = '/etc/zookeeper-tls';
 export const tlsPair = `${dataFolder}/tls.pem`;
 
-/** How a server listens. */
 export interface Listening {
-  /** What ZooKeeper calls its port for clients. */
+  /** The name of the client port setting. */
   port: string;
   settings: string[];
 }

@@ -5,33 +5,30 @@ import type { ZookeeperServer } from '../client/client.ts';
 import { zookeeperError } from '../errors.ts';
 import type { ZookeeperSaid } from '../facts.ts';
 
-/**
- * ZooKeeper in small, for simulated worlds: who votes, who leads, and what becomes of writes. Clients write all the time, and know
- * what was confirmed.
- */
+/** Simulates ZooKeeper: voters, elections and writes. Clients write continuously, and track acknowledgements. */
 
-/** What a server keeps on its volume. */
+/** The state on a server's volume. */
 interface Data {
   id: string;
-  /** Who votes, as it knows it; and the number of that configuration. */
+  /** Its copy of the voter set and config version. */
   voters: string[];
   configuration: number;
-  /** The numbers of the writes that it has, in order. */
+  /** Sequence numbers, in order. */
   writes: number[];
 }
 
 interface Server {
   process: Process;
   data: Data;
-  /** It has found a leader, and has its data. */
+  /** It has synced with a leader. */
   serves: boolean;
 }
 
 export interface ZookeeperLikeness extends FamiliarLikeness<ZookeeperSaid> {
   connect: ConnectTo<ZookeeperServer>;
-  /** Confirmed writes that a leader lacks, and ids that two members have. */
+  /** Reports leaders that lack acknowledged writes, and duplicate server IDs. */
   violations(): string[];
-  /** The names of those that vote, where there is a leader. */
+  /** Empty without a leader. */
   voters(): string[];
 }
 
@@ -39,14 +36,14 @@ const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | undefine
 
 const namesIn = (lines: string[]): string[] => lines.map((line) => /=([^.]+)/.exec(line)?.[1] ?? '').sort();
 
-/** Whether the second one hears the first, as their configurations say of TLS. */
+/** Whether their TLS settings let the first server connect to the second. */
 function isHeard({ process: one }: Server, { process: other }: Server): boolean {
   const says = ({ command }: Process, line: string) => command[2]?.includes(`\n${line}\n`) === true;
   if (says(one, 'sslQuorum=true')) return says(other, 'sslQuorum=true') || says(other, 'sslQuorum=false');
   return !says(other, 'portUnification=false');
 }
 
-/** `disks`: what the volumes keep that are there to stay. */
+/** `disks`: the contents of the volumes that are not being deleted. */
 export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map()): ZookeeperLikeness {
   let servers: Server[] = [];
   let leader: Server | undefined;
@@ -56,7 +53,7 @@ export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map
 
   const isUp = ({ process }: Server) => process.frozenTicks === 0;
 
-  /** Those that are up, vote by the newest configuration that one of them knows, and are a majority of it. */
+  /** The running voters of the newest known config, if they form a quorum. */
   function majority(): Server[] {
     const up = servers.filter(isUp);
     const isVoter = ({ process, data }: Server) => data.voters.includes(process.name);
@@ -84,10 +81,11 @@ export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map
   function judge({ process, data }: Server): void {
     const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.writes ?? []));
     const missing = [...confirmed].filter((number) => !data.writes.includes(number));
-    // What no volume has any more is nobody's fault, and not to be found again.
+    // A write that survives on no volume is unrecoverable, and not a violation.
     for (const number of missing) confirmed.delete(number);
     const lost = missing.filter((number) => kept.has(number));
-    if (lost.length > 0) violations.push(`${process.name} leads without the confirmed writes ${lost.join()}`);
+    if (lost.length > 0)
+      violations.push(`leader ${process.name} lacks the acknowledged writes ${lost.join()}`);
     const ids = servers.filter((each) => data.voters.includes(each.process.name)).map((each) => each.data.id);
     if (new Set(ids).size < ids.length) violations.push(`members have the same id: ${ids.join()}`);
   }
@@ -97,7 +95,7 @@ export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map
     Object.assign(data, { voters, configuration, writes });
   };
 
-  /** Each write reaches the leader and just as many others as it takes; now and then, all. */
+  /** Each write first reaches only a bare quorum. The others catch up later. */
   function write(): void {
     if (!leader) return;
     const { data } = leader;
@@ -136,7 +134,7 @@ export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map
         writes: [],
       } satisfies Data;
       const data = dataOf(process.disk) as Data;
-      // Of one that was observed: it goes on.
+      // An observed member is already running.
       const role = process.disk['role'];
       delete process.disk['role'];
       const server = { process, data, serves: role !== undefined };
@@ -148,12 +146,12 @@ export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map
     tick(running) {
       const names = new Set(running.map(({ name }) => name));
       servers = servers.filter(({ process }) => names.has(process.name) || process.frozenTicks > 0);
-      // Of one that stands still, the pod may have been replaced long ago.
+      // A frozen server's pod may have been replaced long ago.
       const up = servers.filter(isUp);
       for (const one of up)
         for (const other of up)
           if (!isHeard(one, other))
-            violations.push(`${other.process.name} does not hear ${one.process.name}`);
+            violations.push(`${other.process.name} rejects connections from ${one.process.name}`);
       elect();
       write();
     },
@@ -178,12 +176,12 @@ export function zookeeperLikeness(disks: () => Map<string, Disk> = () => new Map
       async reconfigure(members, configuration) {
         at(ip);
         if (!leader || leader.data.configuration !== Number.parseInt(configuration, 16))
-          return 'its members have changed meanwhile';
+          return 'the membership has changed';
         const voters = namesIn(members);
         const present = servers.filter((each) => each.serves && isUp(each));
         const isMajority = (names: string[]) =>
           present.filter(({ process }) => names.includes(process.name)).length * 2 > names.length;
-        if (!isMajority(voters) || !isMajority(leader.data.voters)) return 'too few have all data yet';
+        if (!isMajority(voters) || !isMajority(leader.data.voters)) return 'too few members have synced';
         Object.assign(leader.data, { voters, configuration: leader.data.configuration + 1 });
         for (const server of present) if (server !== leader) copyTo(server, leader.data);
         return undefined;

@@ -9,11 +9,11 @@ import type { Reconfigure, Voteless } from '../steps/index.ts';
 import { byNumber, numberIn, type Voting, type World } from '../topology.ts';
 
 /**
- * Who votes. A member begins without a vote, and gets one when it has all data. Who is lost keeps its vote until another member
- * takes its place, both in one change: so there is never one less that could be lost.
+ * Voter changes. A member starts as a non-voter, and gets a vote once it has synced. A lost voter is swapped for its
+ * replacement in one reconfig, so that fault tolerance does not drop in between.
  */
 
-/** While nobody can tell whether it is done, all are noted that may have a vote. */
+/** Stores the union of the old and new voters first, because the outcome may be unknown. */
 function reconfigure(
   world: World,
   { ips, configuration, voters: before }: Voting,
@@ -21,7 +21,7 @@ function reconfigure(
   why: string,
 ): Step[] {
   const { notes, cluster, template, pods } = world;
-  // Others may not know the password of now.
+  // Some members may not have the current password yet.
   const password = template.config?.text.split('\n').find((line) => line.startsWith(passwordLine));
   const knows = pods.find(({ ip, config }) => ips.includes(ip ?? '') && config?.includes(password ?? ''));
   const either = [...new Set([...before, ...voters])].sort();
@@ -32,13 +32,19 @@ function reconfigure(
   const args: Reconfigure = { ip: knows?.ip ?? ips[0] ?? '', configuration, members };
   return [
     ...(notes && notes.voters?.join() !== either.join()
-      ? [recordNotes(world, { ...notes, voters: either }, `${either.join(', ')} may vote from now on`)]
+      ? [
+          recordNotes(
+            world,
+            { ...notes, voters: either },
+            `recording the possible voters: ${either.join(', ')}`,
+          ),
+        ]
       : []),
     { step: 'reconfigure', why, args },
   ];
 }
 
-/** Its pod and claim go. Where it got a vote meanwhile, they stay. */
+/** Deletes the pod and PVC, unless the member has become a voter. */
 function dismiss(world: World, pod: PodFact, { ips }: Voting, why: string): Step[] {
   const { name } = pod;
   const evidence: Voteless = { voteless: { name, ips } };
@@ -49,7 +55,7 @@ function dismiss(world: World, pod: PodFact, { ips }: Voting, why: string): Step
   ];
 }
 
-/** It has no vote, so nobody misses it, whether it serves or not. */
+/** A surplus non-voter is safe to delete, whether or not it is available. */
 export const dismissing: Situation<World> = {
   reason: 'Leaving',
   decide(world) {
@@ -58,15 +64,15 @@ export const dismissing: Situation<World> = {
     if (!voting || staying.length <= template.members) return undefined;
     const pod = staying.findLast(({ name }) => !voting.voters.includes(name));
     if (!pod) return undefined;
-    const why = `${pod.name}: ${staying.length} members, ${template.members} wanted, and it has no vote`;
+    const why = `${pod.name}: ${staying.length} members, ${template.members} desired; deleting this non-voter`;
     return { message: why, steps: dismiss(world, pod, voting, why), requeueAfterMs: 500 };
   },
 };
 
-/** Members without a majority cannot say who votes, so it is noted while they can. */
+/** The voter set cannot be queried without a quorum, so it is stored in advance. */
 export const votersNoted = votersNotedBy<World>(({ voting }) => voting?.voters);
 
-/** All members serve. */
+/** All members are available at this point. */
 export const joining: Situation<World> = {
   reason: 'Joining',
   decide(world) {
@@ -76,8 +82,8 @@ export const joining: Situation<World> = {
     if (!voting || joiner === undefined) return undefined;
     const staying = voting.voters.filter((name) => names.includes(name));
     const gone = voting.voters.filter((name) => !names.includes(name));
-    const instead = gone.length > 0 ? ` in place of ${gone.join(', ')}, whose data is gone` : '';
-    const why = `${joiner}: it has all data, so it votes${instead}`;
+    const instead = gone.length > 0 ? ` in place of ${gone.join(', ')}, whose data is lost` : '';
+    const why = `${joiner}: synced; adding it as a voter${instead}`;
     return {
       message: why,
       about: [joiner],
@@ -87,7 +93,7 @@ export const joining: Situation<World> = {
   },
 };
 
-/** One joins at a time. It looks for those that have a vote. */
+/** Adds one member at a time, pointing it at the existing voters. */
 export const growing: Situation<World> = {
   reason: 'Growing',
   decide(world) {
@@ -96,7 +102,7 @@ export const growing: Situation<World> = {
     const present = pods.map(({ name }) => numberIn(world, name));
     const taken = [...present, ...voting.voters.map((name) => numberIn(world, name))];
     const next = nextNumber(highestNumber(world), taken);
-    const why = `${pods.length} members, ${template.members} wanted`;
+    const why = `${pods.length} members, ${template.members} desired`;
     return {
       message: why,
       steps: [...recordNumber(world, next), ...createMember(world, next, present, why)],
@@ -105,7 +111,10 @@ export const growing: Situation<World> = {
   },
 };
 
-/** The last one loses its vote, but never the leader; then it is dismissed. So do those whose data is gone and whom nobody replaces. */
+/**
+ * Removes the vote of the newest surplus follower, which `dismissing` then deletes. Also removes lost voters that need
+ * no replacement.
+ */
 export const leaving: Situation<World> = {
   reason: 'Leaving',
   decide(world) {
@@ -122,7 +131,7 @@ export const leaving: Situation<World> = {
     );
     if (voters.length === voting.voters.length || voters.length === 0) return undefined;
     const out = voting.voters.filter((name) => !voters.includes(name)).join(', ');
-    const why = `${out}: no vote any more, as ${template.members} members are wanted`;
+    const why = `removing ${out} from the voters: ${template.members} members desired`;
     return {
       message: why,
       ...(last && { about: [last.name] }),

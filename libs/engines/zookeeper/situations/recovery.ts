@@ -13,16 +13,16 @@ import { createMember } from '../../../members/steps/plan.ts';
 import { wantedNames } from '../../../members/world.ts';
 import { hasData, numberIn, type World } from '../topology.ts';
 
-/** Members that are away, and those whose data is gone. */
+/** Recovery of unavailable and lost members. */
 
-/** It knows itself who the members are. One that never ran gets the others told, and begins without a vote. */
+/** A returning member has the membership on disk. One that never ran is given its peers, and starts as a non-voter. */
 export const returning: Situation<World> = {
   reason: 'Returning',
   decide(world) {
     const names = wantedNames(world);
     const missing = names.filter((name) => !world.pods.some((pod) => pod.name === name));
     if (missing.length === 0) return undefined;
-    const why = 'its claim keeps its data, so it returns';
+    const why = 'recreating on the existing PVC';
     const othersOf = (name: string) =>
       (world.voting?.voters ?? names)
         .filter((other) => other !== name)
@@ -35,8 +35,8 @@ export const returning: Situation<World> = {
 };
 
 /**
- * A member that does not serve must not hold up its own correction. But without a majority none does, and a restart would only keep them
- * from finding one. Then it is for those whose process does not run; or for each, where all of them run and find none all the same.
+ * An unavailable member must not block its own correction. But without a quorum all are unavailable, and restarts would
+ * only delay the election. Then only stopped members are corrected, unless all are running and still have no leader.
  */
 export const correcting: Situation<World> = {
   reason: correctingDown.reason,
@@ -53,7 +53,7 @@ export const correcting: Situation<World> = {
   },
 };
 
-/** Restarts one without which a majority of those that vote serves. */
+/** Restarts only a member that the quorum does not need. */
 export const renewingSpared: Situation<World> = {
   reason: renewing.reason,
   decide(world) {
@@ -67,26 +67,28 @@ export const renewingSpared: Situation<World> = {
   },
 };
 
-/** New members would be the majority, and none of them has any data. */
+/** Replacement members would form a majority without any data. */
 export const majorityLost: Situation<World> = {
   reason: 'MajorityLost',
   decide(world) {
     const { voting, notes, cluster } = world;
-    // Until it is noted who votes, those do that it began with.
+    // Until the voters are stored, they are the initial members.
     const noted =
       notes?.voters ?? (notes ? seedNumbers(notes) : []).map((number) => memberName(cluster.name, number));
     const voters = noted.length > 0 ? noted : wantedNames(world);
     const left = voters.filter((name) => hasData(world, name));
     if (voting || left.length * 2 > voters.length) return undefined;
-    const evidence = `of ${voters.length} members that vote, ${left.length} still have their data${left.length > 0 ? `: ${left.join(', ')}` : ''}`;
+    const evidence = `${left.length} of ${voters.length} voters still have their data${left.length > 0 ? `: ${left.join(', ')}` : ''}`;
     const alone =
-      left.length > 0 ? 'let one of them go on alone, as docs/engines/zookeeper.md says; or ' : '';
+      left.length > 0
+        ? 'recover from one surviving member, as described in docs/engines/zookeeper.md; or '
+        : '';
     return {
       message: evidence,
       blocked: {
-        rule: 'no member begins where those that have the data are no majority: the new ones would decide without it',
+        rule: 'no member is added unless a majority of voters has its data: new members could form a quorum without it',
         evidence,
-        action: `${alone}see which backups there are: quorate recover ${cluster.name} -n ${cluster.namespace}`,
+        action: `${alone}list the backups: quorate recover ${cluster.name} -n ${cluster.namespace}`,
       },
       requeueAfterMs: 10_000,
     };

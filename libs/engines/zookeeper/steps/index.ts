@@ -5,22 +5,21 @@ import type { ZookeeperServer } from '../client/client.ts';
 import { zookeeperRules } from '../rules.ts';
 
 export interface Reconfigure {
-  /** Whom it is asked of. */
+  /** The server that receives the request. */
   ip: string;
-  /** The number of the configuration that is to be replaced. */
+  /** The config version to replace. */
   configuration: string;
-  /** All that vote from then on, each as a line of the new one. */
+  /** The server lines of the new voters. */
   members: string[];
 }
 
-/** What members must confirm right before something of another one is deleted: that it has no vote. */
+/** Checked right before a pod or PVC is deleted: the member is not a voter. */
 export interface Voteless {
   voteless?: { name: string; ips: string[] };
 }
 
 type Connect = (ip: string, signal: AbortSignal) => ZookeeperServer;
 
-/** How long a change of the members may take, in milliseconds. */
 const timeoutMs = 10_000;
 
 const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
@@ -35,7 +34,7 @@ export function zookeeperSteps(connect: Connect): Record<string, StepAction> {
       return action?.(args, context) ?? moved('there is no such step');
     };
   return {
-    /** What a running member takes is for its next start alone. */
+    /** Config changes take effect only at the next start. */
     takeConfig: takeConfig(async () => undefined),
     deletePod: ofVoteless(shared['deletePod']),
     deleteClaim: ofVoteless(shared['deleteClaim']),
@@ -55,6 +54,6 @@ async function whyNotVoteless(
   const soon = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
   const looks = await Promise.allSettled(ips.map((ip) => connect(ip, soon).look()));
   const answers = looks.flatMap((look) => (look.status === 'fulfilled' ? [look.value] : []));
-  if (answers.length === 0) return 'no member confirms who votes';
-  return answers.some(({ voters }) => voters.includes(name)) ? `${name} votes by now` : undefined;
+  if (answers.length === 0) return 'no member can confirm the voter set';
+  return answers.some(({ voters }) => voters.includes(name)) ? `${name} is now a voter` : undefined;
 }
