@@ -1,6 +1,5 @@
 import { entry, errorsOf } from '../../errors/catalogue.ts';
 
-/** The errors of NATS servers. */
 export const { make: natsError } = errorsOf({
   NATS_REFUSED: entry(
     false,

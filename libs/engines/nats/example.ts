@@ -6,12 +6,12 @@ export const example: Example = {
   servers,
   tries: [
     [
-      'Look at it; describe says what was done and why:',
+      'Inspect the cluster; describe shows what Quorate did and why:',
       'kubectl get nats,pods && kubectl describe nats example-nats',
     ],
-    ['Grow it to five members:', 'kubectl scale nats example-nats --replicas=5'],
+    ['Scale out to five members:', 'kubectl scale nats example-nats --replicas=5'],
     [
-      'Take a member away with its disk, and watch another one take its place:',
+      'Delete a member with its PVC, and watch Quorate replace it:',
       'kubectl delete pod/example-nats-1 pvc/example-nats-1 --wait=false && npx quorate status --watch',
     ],
   ],

@@ -7,7 +7,7 @@ import { natsSpec } from './resource.ts';
 import { natsRules } from './rules.ts';
 import { natsLikeness, withoutVoice } from './simulator/simulator.ts';
 
-test('whatever happens, the members become what is asked for', () =>
+test('under random faults, the members converge to the spec', () =>
   tellStories(
     {
       file: 'libs/engines/nats/histories.test.ts',

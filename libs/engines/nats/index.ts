@@ -9,7 +9,6 @@ import { natsLikeness } from './simulator/simulator.ts';
 import { natsSteps } from './steps/index.ts';
 import { observeStreams } from './streams.ts';
 
-/** NATS. runbook.ts says how it is operated. */
 export const engine = defineEngine({
   planner,
   rules: natsRules,

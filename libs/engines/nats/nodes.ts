@@ -3,14 +3,14 @@ import { servingWithout } from '../../members/nodes/survival.ts';
 import { wantedNames } from '../../members/world.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 
-/** Whether a member of NATS may be replaced: a stream with one replica exists on one member alone. Pure. */
+/** Decides whether a member can be replaced. A single-replica stream exists on only one member. */
 
 export interface StreamsFact {
   /** How many streams the meta group knows. */
   count: number;
-  /** By the name of each member that answers: how many streams the other ones have between them. */
+  /** Per reachable member: the number of distinct streams on the other members. */
   without: Record<string, number>;
-  /** How many all that answer have between them. */
+  /** The number of distinct streams on all reachable members. */
   held: number;
 }
 

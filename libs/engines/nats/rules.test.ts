@@ -5,7 +5,7 @@ import { natsRules } from './rules.ts';
 
 const imageOf = (spec: object) => natsRules.template(natsSpec.parse(spec)).imageOf('2.10.27');
 
-test('spec.image names another registry, and without it members keep their image', () => {
+test('spec.image selects another registry, and the default image is unchanged', () => {
   assert.equal(imageOf({ image: 'registry.example/nats' }), 'registry.example/nats:2.10.27-alpine');
   assert.equal(imageOf({}), 'docker.io/library/nats:2.10.27-alpine');
 });

@@ -10,36 +10,35 @@ import { type NatsSpec, natsResource } from './resource.ts';
 
 export const ports = { client: 4222, cluster: 6222, monitor: 8222 };
 
-/** Who may change the group of servers. Clients need no name, and see streams alone. */
+/** The system user, which can change the meta group. Clients are anonymous and see only streams. */
 export const system = { user: 'system', pass: 'system' };
 
-/** A server that votes on which streams there are, and where: NATS calls them the meta group. */
+/** A voter in the meta group, which decides which streams exist and where. */
 export interface Peer {
   id: string;
   name: string;
-  /** When the leader heard it last, and 0 if never; absent while it answers each second, as all do. */
+  /** The leader's last contact with it, or 0 if there was none. Absent while it responds to heartbeats. */
   silentSinceMs?: number;
 }
 
-/** What a member says of itself. */
+/** A member's status. */
 export interface Said {
-  /** It knows the leader, and has all that it should have of every stream. */
+  /** It knows the leader, and all its streams have caught up. */
   isCurrent: boolean;
-  /** What `/healthz` says if it is not current. */
+  /** The `/healthz` error. */
   complaint?: string;
   /** Its streams have reached `max_file_store`, so it refuses messages. */
   isAtLimit?: true;
   /** It knows of a leader. */
   isLed: boolean;
-  /** When its process began. */
   startedAtMs: number;
-  /** How many vote, those that are gone included. */
+  /** The size of the meta group, including lost members. */
   voters: number;
-  /** All of them, where it leads: only the leader knows them. */
+  /** Reported only by the meta leader. */
   peers?: Peer[];
 }
 
-/** The servers that a member looks for when it starts, by their numbers. */
+/** The numbers of the members in its initial routes. */
 type Start = number[];
 
 const begin = script('libs/engines/nats/pod/start.sh');
@@ -76,9 +75,9 @@ export const natsRules: Rules<NatsSpec, Answer<Said>, Start> = {
     ],
     dataFolder: '/data',
     readinessProbe: { ...hasJetStream, periodSeconds: 1 },
-    // However long it takes to read its streams.
+    // Effectively no time limit for loading streams.
     startupProbe: { ...hasJetStream, periodSeconds: 1, failureThreshold: 1_000_000 },
-    // After a full disk it hangs, or stays without JetStream, also when there is room again.
+    // After a full disk, the server hangs or keeps JetStream disabled, even once space is free.
     livenessProbe: { ...hasJetStream, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 12 },
   }),
   listed: (said) => (said.ok ? (said.value.peers ?? []).map(({ name }) => name) : []),

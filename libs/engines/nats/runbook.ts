@@ -32,14 +32,11 @@ import type { NatsSpec } from './resource.ts';
 import { natsRules, type Said } from './rules.ts';
 import { voiceless } from './unheard-members.ts';
 
-/**
- * How a cluster of NATS is operated. Its servers vote on which streams there are, and where. Who joins gets a vote by itself,
- * and keeps it until it is taken away.
- */
+/** The NATS runbook. A new server joins the meta group as a voter automatically, and stays until it is removed. */
 
 type Situation = SituationIn<World<NatsSpec, Answer<Said>>>;
 
-/** New members would be the majority, and none of them knows of any stream. */
+/** Replacement members would form a majority that knows no streams. */
 const majorityLost: Situation = {
   reason: 'MajorityLost',
   decide({ pods, facts }) {
@@ -48,13 +45,13 @@ const majorityLost: Situation = {
       ...Object.values(facts.members).map((said) => (said.ok ? said.value.voters : 0)),
     );
     if (pods.length * 2 > voters) return undefined;
-    const evidence = `${pods.length} members still have their data: no majority of those that vote`;
+    const evidence = `${pods.length} members still have their data, which is not a majority of the meta group`;
     return {
       message: evidence,
       blocked: {
-        rule: 'no member joins where those that have data are no majority: the new ones would begin without any stream',
+        rule: 'no member is added unless a majority has its data: new members would start without any streams',
         evidence,
-        action: 'save what the members have; then delete the resource and create it again',
+        action: "save the members' data, then delete and recreate the resource",
       },
       requeueAfterMs: 10_000,
     };
@@ -62,8 +59,8 @@ const majorityLost: Situation = {
 };
 
 /**
- * All members are here and serve, so whoever else has a vote is gone with its data, and would count as one that is down. Its
- * vote goes before another member comes: who joins gets the streams that lack a copy then, and only then.
+ * All members are available at this point, so any other peer is lost and would count as down. It is removed before a
+ * replacement joins, because under-replicated streams are assigned to a server only when it joins.
  */
 const voterGone: Situation = {
   reason: 'VoterGone',
@@ -74,16 +71,16 @@ const voterGone: Situation = {
     if (
       !pods.every(({ name }) => peers.some((peer) => peer.name === name && peer.silentSinceMs === undefined))
     )
-      return { message: 'waiting until the leader hears all members', requeueAfterMs: 500 };
+      return { message: 'waiting for all members to respond to the meta leader', requeueAfterMs: 500 };
     const gone = peers.find((peer) => !pods.some(({ name }) => name === peer.name));
     if (!gone) return undefined;
-    const why = `${gone.name}: its data is gone, so it votes no more`;
+    const why = `${gone.name}: its data is lost; removing it from the meta group`;
     const args = { ip: pods[0]?.ip, id: gone.id };
     return { message: why, steps: [{ step: 'removePeer', why, args }], requeueAfterMs: 500 };
   },
 };
 
-/** The last one goes, with its disk, as soon as the others have its streams. */
+/** Moves the newest member's streams away, then deletes its pod and PVC. */
 const leaving: Situation = {
   reason: 'Leaving',
   decide(world) {
@@ -92,7 +89,7 @@ const leaving: Situation = {
     const last = pods.toSorted((a, b) => numberOf(b.name) - numberOf(a.name))[0];
     if (!last || pods.length <= template.members) return undefined;
     const { name, ip } = last;
-    const why = `${name}: ${pods.length} members, ${template.members} wanted`;
+    const why = `${name}: ${pods.length} members, ${template.members} desired`;
     const claim = claimOf(world, numberOf(name));
     return {
       message: why,
@@ -100,7 +97,7 @@ const leaving: Situation = {
         {
           step: 'moveStreams',
           subject: name,
-          why: `${name}: the others take its streams`,
+          why: `${name}: moving its streams to other members`,
           args: { ip, name },
         },
         { ...deletePod(last, why), disruptive: true },
@@ -112,8 +109,8 @@ const leaving: Situation = {
 };
 
 /**
- * A server of 2.10 that has got a snapshot finds itself unwell until its next start ("monitor goroutine not running"). No client is
- * there yet, so all of them may start at once.
+ * After a snapshot restore, a 2.10 server stays unhealthy until it restarts ("monitor goroutine not running"). There
+ * are no clients yet, so all can restart at once.
  */
 const startingAfterLoad: Situation = {
   reason: 'StartingAfterLoad',
@@ -126,7 +123,7 @@ const startingAfterLoad: Situation = {
       );
     });
     if (unwell.length === 0) return undefined;
-    const why = 'it is not well since it got the backup; only another start helps';
+    const why = 'unhealthy since the restore; only a restart fixes this';
     const steps = unwell.map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`));
     return { message: `${unwell[0]?.name}: ${why}`, steps, requeueAfterMs: 500 };
   },
@@ -174,7 +171,7 @@ export const plan = planBy<NatsSpec, Answer<Said>>({
       well,
     ]),
   ],
-  // Members serve while the backup is brought in, and no service leads to them.
+  // During a restore the members are up, but no Service routes to them.
   status: (world, reason, decided) =>
     statusOf(world, reason, decided, world.notes?.formed ? {} : { serves: false }),
 });

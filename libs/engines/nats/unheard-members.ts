@@ -7,30 +7,31 @@ import type { NatsSpec } from './resource.ts';
 import type { Said } from './rules.ts';
 
 /**
- * Servers of NATS 2.10.23 and all later 2.10 now and then start without a voice: they hear the others, and no vote and no
- * confirmation of theirs is ever sent. (They may begin to send before it is known as whom; 2.11 has mended that.) Such a member
- * never gets what it lacks. If it lacks nothing it finds itself well, and yet does not count when another one restarts. Only
- * another start helps.
+ * NATS 2.10.23 and later 2.10 releases occasionally start in a state where they receive Raft messages but never send
+ * votes or acknowledgements. (Sending can begin before the sender's identity is set. 2.11 fixes this.) Such a member
+ * never catches up. If it is already current it reports itself healthy, but does not count towards quorum when another
+ * member restarts. Only a restart fixes it.
  */
 
-/** A server that has run for so long has been heard by the leader, in milliseconds. */
+/** The leader should have heard from a server within this time of its start. */
 const heardAfterMs = 10_000;
 
-/** Servers that have run for so long have a leader, in milliseconds. An election takes ten seconds, and more on a busy machine. */
+/** There should be a leader within this time. An election takes ten seconds, or more on a busy machine. */
 const ledAfterMs = 60_000;
 
-/** The members that answer us and, since they began, no other member. The one that has run the longest comes first. */
+/** Members that respond to Quorate but to no peer since they started. The longest-running comes first. */
 export function voicelessIn(members: Record<string, Answer<Said>>, nowMs: number): string[] {
   const answers = Object.entries(members).flatMap(([name, said]) =>
     said.ok ? [{ name, ...said.value }] : [],
   );
   const peers = answers.flatMap((said) => said.peers ?? []);
-  // Who was never heard is no peer yet. Clocks differ, so what was heard at the very start may be of the process before.
+  // A server that was never heard is not listed as a peer. With clock skew, a contact right at startup may be from the
+  // previous process.
   const isUnheard = ({ name, startedAtMs }: (typeof answers)[number]) =>
     peers.length > 0 &&
     nowMs - startedAtMs > heardAfterMs &&
     !peers.some((peer) => peer.name === name && (peer.silentSinceMs ?? nowMs) > startedAtMs + 2000);
-  // Where half of them have no voice, nobody can be elected, and nobody knows who they are.
+  // If half the members are affected, there is no leader to identify them.
   const isLeaderless =
     answers.length === Object.keys(members).length &&
     answers.every(
@@ -49,12 +50,14 @@ export const voiceless: Situation<World<NatsSpec, Answer<Said>>> = {
     const { pods, facts, nowMs } = world;
     const [name] = voicelessIn(facts.members, nowMs);
     const pod = pods.find((each) => each.name === name);
-    // Who is away comes back first, and may be all that is missing.
+    // Let missing members return first, which may be enough.
     const isAboutToGo = (each: PodFact) => each.ready && isEnding(each);
     if (!pod || pods.some(isAboutToGo) || pods.length < wantedNames(world).length) return undefined;
     const isLed = Object.values(facts.members).some((said) => said.ok && said.value.isLed);
-    const evidence = isLed ? 'the leader does not hear it' : 'nobody is elected, so it may not be heard';
-    const why = `${pod.name}: ${evidence}; only another start helps`;
+    const evidence = isLed
+      ? 'it does not respond to the meta leader'
+      : 'no meta leader is elected, so its votes may not be reaching its peers';
+    const why = `${pod.name}: ${evidence}; only a restart fixes this`;
     const ips = Object.fromEntries(pods.flatMap((each) => (each.ip ? [[each.name, each.ip]] : [])));
     return {
       message: why,
@@ -62,7 +65,7 @@ export const voiceless: Situation<World<NatsSpec, Answer<Said>>> = {
         {
           step: 'awaitVoice',
           subject: pod.name,
-          why: `${pod.name}: it is given time to be heard`,
+          why: `${pod.name}: waiting for it to respond to its peers`,
           args: { name, ips },
         },
         { ...deletePod(pod, why), disruptive: true },

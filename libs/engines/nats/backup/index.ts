@@ -15,23 +15,23 @@ import { natsError } from '../errors.ts';
 import { ports } from '../rules.ts';
 import { type Described, restoreSnapshot, takeSnapshot, timeout } from './snapshots.ts';
 
-/** The last file of a copy, which tells what the others are. */
+/** The last file of a backup, which describes the others. */
 const streamsFile = 'streams.json';
 
 interface KeptStream extends Described {
-  /** Absent for a stream in memory: NATS makes no snapshot of that. */
+  /** Absent for a memory stream, which NATS cannot snapshot. */
   file?: string;
-  /** The durable ones. A snapshot has only those that the leader of the stream has on its disk. */
+  /** The durable consumers. A snapshot includes only those on the stream leader's disk. */
   consumers: ConsumerConfig[];
 }
 
-/** How long the consumers of a snapshot may take to appear, in milliseconds. */
+/** How long the consumers in a restored snapshot may take to appear. */
 const consumersMs = 10_000;
 
-/** How long the replicas of a stream may get no further, in milliseconds. */
+/** How long a stream's replication may make no progress. */
 const stalledMs = 120_000;
 
-/** Each stream as NATS' own snapshot, one after another. Only its leader makes one. */
+/** Takes a native snapshot of each stream in turn. Only a stream's leader can take one. */
 export const copying: Copying = {
   smallest: { members: 3 },
 
@@ -50,11 +50,11 @@ export const copying: Copying = {
     const snapshots = streams.flatMap((stream) =>
       stream.file ? part(stream.file, () => snapshotOf(stream)) : [],
     );
-    // Not the messages, nor consumers that end when nobody uses them: they may be gone in a restored cluster, too.
+    // Messages and consumers with an inactivity threshold are not counted, because they may expire after a restore.
     const lasting = streams.flatMap(({ consumers }) => consumers).filter((each) => !each.inactive_threshold);
     return {
       version,
-      from: 'the leaders of its streams',
+      from: 'the stream leaders',
       parts: [...snapshots, part(streamsFile, () => [Buffer.from(JSON.stringify(streams))])],
       counts: async () => ({ streams: streams.length, consumers: lasting.length }),
     };
@@ -68,7 +68,7 @@ export const copying: Copying = {
       });
       for (const name of await allOf(manager.streams.names())) await manager.streams.delete(name);
       for (const { config: kept, state, file, consumers } of streams) {
-        // Its placement names the cluster of before.
+        // The placement refers to the original cluster.
         const { placement: _, ...rest } = kept;
         const config = { ...rest, num_replicas: Math.min(kept.num_replicas, hosts.length) };
         if (file === undefined) await manager.streams.add(config);
@@ -99,7 +99,7 @@ const allOf = <Item>(items: AsyncIterable<Item>): Promise<Item[]> => Readable.fr
 
 function partNamed(parts: KeptPart[], name: string): KeptPart {
   const found = parts.find((each) => each.name === name);
-  if (!found) throw new QuorateError('BACKUP_DAMAGED', `it has no ${name}`);
+  if (!found) throw new QuorateError('BACKUP_DAMAGED', `${name} is missing`);
   return found;
 }
 
@@ -109,7 +109,7 @@ async function withCluster<Result>(
   use: (manager: JetStreamManager, client: NatsConnection) => Promise<Result>,
 ): Promise<Result> {
   const servers = hosts.map((host) => addressOf(host, ports.client));
-  // The client's own way to find a name knows neither the search domains of a pod nor its file of hosts.
+  // The client's own resolver ignores the pod's search domains and /etc/hosts.
   const client = await connect({ servers, timeout, reconnect: false, resolve: false });
   const close = () => void client.close();
   signal.addEventListener('abort', close);
@@ -122,7 +122,7 @@ async function withCluster<Result>(
   }
 }
 
-/** By their names first: NATS' list leaves out a stream that does not answer. */
+/** Lists names first, because the stream list omits unresponsive streams. */
 async function streamsOf(manager: JetStreamManager): Promise<KeptStream[]> {
   const streams: KeptStream[] = [];
   for (const name of await allOf(manager.streams.names())) {
@@ -136,7 +136,7 @@ async function streamsOf(manager: JetStreamManager): Promise<KeptStream[]> {
 const consumersOf = async (manager: JetStreamManager, stream: string): Promise<ConsumerConfig[]> =>
   (await allOf(manager.consumers.list(stream))).flatMap(({ config }) => (config.durable_name ? config : []));
 
-/** Those of the wanted consumers that a stream does not have, after some time to get them. */
+/** The consumers that are still missing after a wait. */
 async function lacking(
   manager: JetStreamManager,
   stream: string,
@@ -156,7 +156,7 @@ interface Monitored {
   account_details?: { stream_detail?: { name: string; state: { last_seq: number } }[] }[];
 }
 
-/** One member gets the snapshot, and the others copy from it. Until they have, the stream would be lost with that one. */
+/** Only one member receives the snapshot. Until it is replicated, losing that member would lose the stream. */
 async function untilReplicated(
   hosts: string[],
   { config, state }: Described,
@@ -177,7 +177,7 @@ async function untilReplicated(
     if (performance.now() - sinceMs > stalledMs)
       throw natsError(
         'NATS_COPY_BROKEN',
-        `${whole} of ${config.num_replicas} replicas have all of ${config.name}`,
+        `${whole} of ${config.num_replicas} replicas of ${config.name} have caught up`,
       );
   }
 }

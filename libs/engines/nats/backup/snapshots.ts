@@ -8,18 +8,17 @@ import type { StreamConfig, StreamState } from '@nats-io/jetstream';
 import { createInbox, type NatsConnection } from '@nats-io/transport-node';
 import { natsError } from '../errors.ts';
 
-/** The snapshot of one stream, out of a server and into one. NATS' client has no calls for that, so these are its API's subjects. */
+/** Stream snapshot and restore. The NATS client has no calls for these, so this uses the JetStream API subjects. */
 
-/** How long a server may be silent, in milliseconds. */
+/** The idle timeout, in milliseconds. */
 export const timeout = 30_000;
 
-/** How long it may take to unpack a stream, in milliseconds. */
 const unpackMs = 3_600_000;
 
-/** So much is sent at once, in bytes: less than any server's largest message. */
+/** Below any server's maximum payload. */
 const chunkBytes = 128 * 1024;
 
-/** What a server says of a snapshot, and wants to hear again with it. */
+/** The snapshot metadata, which a restore must send back. */
 export interface Described {
   config: StreamConfig;
   state: StreamState;
@@ -36,8 +35,8 @@ async function ask<Body>(client: NatsConnection, subject: string, body: object):
 }
 
 /**
- * Takes a snapshot. It goes through a file without a name, because a server does not wait for a slow store: 2.9 sends on, and 2.10
- * gives up after two seconds. And it deletes no message of the stream while it sends.
+ * Buffers the snapshot in an unlinked file, because a server does not wait for slow object storage: 2.9 keeps sending,
+ * and 2.10 gives up after two seconds. The server also deletes no messages from the stream while it sends.
  */
 export async function takeSnapshot(
   client: NatsConnection,
@@ -61,13 +60,13 @@ export async function takeSnapshot(
         if ((chunk.headers?.code ?? 0) >= 300) throw broken(chunk.headers?.description ?? '');
         return { config, state, content: file.createReadStream({ start: 0 }) };
       }
-      // Servers lose messages when a route between them breaks. The subject for the answer ends in the number of the chunk.
+      // A broken route drops messages. The reply subject ends in the chunk number, which reveals gaps.
       if (chunk.reply && !chunk.reply.endsWith(`.${++count}`)) throw broken(`chunk ${count} was lost`);
-      // Nothing more is read from the server meanwhile, so nothing piles up in memory.
+      // A synchronous write applies backpressure, so chunks do not pile up in memory.
       appendFileSync(file.fd, chunk.data);
       chunk.respond();
     }
-    throw broken('it has no end');
+    throw broken('timed out before the last chunk');
   } catch (error) {
     await file.close();
     throw error;
@@ -77,7 +76,7 @@ export async function takeSnapshot(
   }
 }
 
-/** Makes a stream of a snapshot. There must be none of its name. */
+/** The stream must not exist yet. */
 export async function restoreSnapshot(
   client: NatsConnection,
   described: Described,
@@ -94,7 +93,7 @@ export async function restoreSnapshot(
       const reply = await client.request(subject, block.subarray(start, start + chunkBytes), { timeout });
       if (reply.data.length > 0) throw natsError('NATS_COPY_BROKEN', `${name}: ${reply.string()}`);
     }
-  // A server that ends meanwhile may not be the one of this connection, and then nobody tells.
+  // If another server dies during the restore, only this timeout reveals it.
   const { error } = (await client.request(subject, '', { timeout: unpackMs })).json<Reply>();
   if (error) throw natsError('NATS_SNAPSHOT_REFUSED', `${name}: ${error.description}`);
 }

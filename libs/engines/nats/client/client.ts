@@ -5,17 +5,17 @@ import type { Connection } from '../../../members/runtime.ts';
 import { natsError } from '../errors.ts';
 import { ports, type Said, system } from '../rules.ts';
 
-/** What is asked of one member, over HTTP; and what only the system's own user may ask of NATS. */
+/** The admin client for one member: HTTP monitoring, and requests that need the system account. */
 export interface Member extends Connection<Said> {
-  /** Takes the vote of a server that is gone for good. */
+  /** Removes a permanently lost server from the meta group. */
   removePeer(id: string): Promise<void>;
-  /** Asks the others to take the streams of this member, which has this name. Answers those that it still has. */
+  /** Starts moving the streams off this member, given its name. Returns those that it still has. */
   moveStreams(name: string): Promise<string[]>;
-  /** The streams that it has a replica of, each after its account. */
+  /** The streams with a replica on this member, as `account.stream`. */
   streams(): Promise<string[]>;
-  /** How many streams there are on all members, also on those that are down. */
+  /** Counts all streams in the cluster, including those on members that are down. */
   countStreams(): Promise<number>;
-  /** Resolves when every member should have answered its leader once more. */
+  /** Waits for one heartbeat interval. */
   heartbeat(): Promise<void>;
 }
 
@@ -29,19 +29,19 @@ interface Monitored {
     leader?: string;
     /** The id of the leader. */
     peer?: string;
-    /** The others, as the leader knows them; `active` is how long ago each was heard, in nanoseconds, and 0 if never. */
+    /** The leader's peers. `active` is the time since last contact in nanoseconds, or 0 if there was none. */
     replicas?: { name: string; peer: string; active: number }[];
   };
   account_details?: { name: string; stream_detail?: { name: string }[] }[];
 }
 
-/** NATS' numbers for what has been done already. */
+/** Error codes that mean the request has already taken effect. */
 const done = { notMember: 10044, moveInProgress: 10124 };
 
-/** How long NATS may take to answer a request, in milliseconds. */
+/** In milliseconds. */
 const timeout = 1000;
 
-/** A leader asks its peers each second. Who has not answered for so long is silent, in milliseconds. */
+/** The leader sends a heartbeat every second. */
 const silentAfterMs = 3000;
 
 /** A message is refused if it would pass the limit, so the limit itself may never be reached. */
@@ -85,7 +85,7 @@ export function connectMember(ip: string, signal: AbortSignal): Member {
       const { cluster_size: voters, leader = '', peer = '', replicas } = group;
       const others = replicas?.map(({ name, peer: id, active }) => {
         const unheardMs = active === 0 ? Date.now() : active / 1e6;
-        // To the second, since it must not change while nothing happens.
+        // Rounded, so that the fact does not change in a steady state.
         const silentSinceMs = Math.round((Date.now() - unheardMs) / 1000) * 1000;
         return { id, name, ...(unheardMs > silentAfterMs && { silentSinceMs }) };
       });

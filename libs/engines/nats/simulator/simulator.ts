@@ -1,12 +1,12 @@
 import type { Process } from '../../../members/simulator/node.ts';
 import type { Member } from '../client/client.ts';
 
-/** The processes that no other one hears, see voice.ts. */
+/** Processes whose Raft messages never reach their peers. See unheard-members.ts. */
 export const withoutVoice = new WeakSet<Process>();
 
 /**
- * A member in small. Who runs gets a vote once there is a leader, and has it by its name until that is taken away. A leader is
- * elected by as many as are more than half of those that have a vote, also by some that have none yet.
+ * A simulated member. Once there is a leader, a running member becomes a voter by name until it is removed. An election
+ * needs more running members than half the voters, and non-voters count towards that.
  */
 export function natsLikeness(process: Process, running: Process[]): Member {
   const settle = (voters: string[]) => {

@@ -15,7 +15,7 @@ export const natsSteps = (connect: Connect<Member>): Record<string, StepAction> 
   ): Promise<StepOutcome> {
     const streams = await connect(ip, signal).moveStreams(name);
     if (streams.length === 0) return { outcome: 'nothing', detail: 'it has no streams' };
-    return { outcome: 'moved', detail: `the others are taking ${streams.join(', ')}` };
+    return { outcome: 'moved', detail: `still moving ${streams.join(', ')} to other members` };
   },
   async awaitVoice(
     { name, ips }: { name: string; ips: Record<string, string> },
@@ -27,7 +27,7 @@ export const natsSteps = (connect: Connect<Member>): Record<string, StepAction> 
         return [member, await answer(() => connect(ip, soon).look())];
       });
       if (!voicelessIn(Object.fromEntries(await Promise.all(looks)), Date.now()).includes(name))
-        return { outcome: 'moved', detail: 'the others hear it' };
+        return { outcome: 'moved', detail: 'the member now responds to its peers' };
       await connect(ips[name] ?? '', signal).heartbeat();
     }
     return { outcome: 'done' };
