@@ -22,6 +22,13 @@ test('topics are created, expanded and reconfigured until they match the spec', 
   assert.equal(topicsChange(asked, after), undefined);
 });
 
+test('a topic may have the name of an Object property', () => {
+  const asked = topicsOf({ name: 'constructor', config: { 'retention.ms': 1 } });
+  const change = topicsChange(asked, {}) ?? assert.fail();
+  assert.deepEqual(change.created, asked);
+  assert.equal(topicsChange(asked, topicsAfter({}, change)), undefined);
+});
+
 test('values that Kafka normalizes compare as equal', () => {
   const config = { 'min.cleanable.dirty.ratio': 1, 'cleanup.policy': 'compact, delete', preallocate: true };
   const told = {

@@ -80,6 +80,10 @@ function isSame(one = '', other = ''): boolean {
   return a === b || (a !== '' && b !== '' && Number(a) === Number(b));
 }
 
+/** A topic may be called `constructor`. */
+const entryOf = <Value>(byTopic: Record<string, Value>, name: string): Value | undefined =>
+  Object.hasOwn(byTopic, name) ? byTopic[name] : undefined;
+
 const textsOf = ({ config = {} }: Topic): [string, string][] =>
   Object.entries(config).map(([name, value]) => [name, String(value)]);
 
@@ -89,10 +93,10 @@ export function topicsChange(
   present: TopicsFact,
 ): (TopicsChange & { why: string }) | undefined {
   const there = asked.flatMap((wanted) => {
-    const found = present[wanted.name];
+    const found = entryOf(present, wanted.name);
     return found ? [{ wanted, found }] : [];
   });
-  const created = asked.filter(({ name }) => !present[name]);
+  const created = asked.filter(({ name }) => !entryOf(present, name));
   const grown = there.filter(({ wanted, found }) => wanted.partitions > found.partitions);
   const configs = there.flatMap(({ wanted, found }): [string, Record<string, string>][] => {
     const other = textsOf(wanted).filter(([name, value]) => !isSame(found.config[name], value));
@@ -120,7 +124,7 @@ export function topicsAfter(present: TopicsFact, { created, grown, configs }: To
     const texts = Object.entries({ ...config, ...configs[name] }).flatMap(([each, value]) =>
       value === null ? [] : [[each, value] as const],
     );
-    const found = { partitions: grown[name] ?? partitions, config: Object.fromEntries(texts) };
+    const found = { partitions: entryOf(grown, name) ?? partitions, config: Object.fromEntries(texts) };
     return [name, found] as const;
   });
   const made = created.map((each) => {

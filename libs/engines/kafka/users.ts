@@ -94,7 +94,7 @@ export interface RightsChange {
 
 /** Returns `undefined` if the ACLs of all existing users match the spec. */
 export function rightsChange(asked: KafkaUser[], { access, rights }: UsersSaid): RightsChange | undefined {
-  const there = asked.filter(({ name }) => name in access.users);
+  const there = asked.filter(({ name }) => Object.hasOwn(access.users, name));
   const wanted = new Set(there.flatMap(rightsOf));
   const given = [...wanted].filter((right) => !rights.includes(right)).sort();
   const taken = rights.filter((right) => !wanted.has(right)).sort();

@@ -138,7 +138,9 @@ export function accessChange(
     return typeof version === 'string' && version !== present.users[user.name] ? [{ ...user, version }] : [];
   });
   const isThere = (owner: string) =>
-    owner === template.user || owner in present.users || wanted.some(({ name }) => name === owner);
+    owner === template.user ||
+    Object.hasOwn(present.users, owner) ||
+    wanted.some(({ name }) => name === owner);
   const change: AccessChange = {
     users: wanted,
     databases: others.filter(({ name, owner }) => present.databases[name] !== owner && isThere(owner)),
