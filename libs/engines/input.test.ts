@@ -14,10 +14,10 @@ const problemsOf = (engine: string, spec: object): string =>
 for (const engine of engineNames.filter((name) => name !== 'app'))
   test(`${engine}: an error says what to type`, () => {
     const image = ['etcd', 'mysql'].includes(engine) ? 'repository' : 'image';
-    assert.match(problemsOf(engine, { [image]: 'postgres:17' }), /no tag: write that in spec\.version/);
+    assert.match(problemsOf(engine, { [image]: 'postgres:17' }), /no tag: set the tag in spec\.version/);
     assert.equal(problemsOf(engine, { [image]: 'mirror.example:5000/db' }), '');
     for (const version of [17.1, '17'])
-      assert.match(problemsOf(engine, { version }), /whole version in quotes, e\.g\. "\d+\./);
+      assert.match(problemsOf(engine, { version }), /full version in quotes, e\.g\. "\d+\./);
     assert.equal(problemsOf(engine, { storage: { keepAfterDelete: '2w' }, replaceAfter: '2w' }), '');
     assert.match(
       problemsOf(engine, { backup: { to: { claim: { name: 'b' } }, keep: '1m' } }),

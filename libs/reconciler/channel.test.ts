@@ -26,7 +26,7 @@ test('one running release always manages a resource, and gives it up only in its
         metadata = mergePatch(metadata, patch) as ObjectMeta;
         const holding = releases.filter((release) => {
           const { why } = elsewhere(release, metadata) ?? {};
-          return why === undefined || /^it (goes|stays)/.test(why);
+          return why === undefined || /^it (moves|stays)/.test(why);
         });
         assert.equal(holding.length, 1);
         if (holding[0] !== holder) assert.deepEqual({ ...each }, { passOf: holder });

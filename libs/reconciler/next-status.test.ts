@@ -73,7 +73,7 @@ test('the first status has every field, each condition its times, and the genera
         type: 'Blocked',
         status: 'False',
         reason: 'NotBlocked',
-        message: 'nothing stands in the way',
+        message: 'not blocked',
         ...times,
       },
     ],

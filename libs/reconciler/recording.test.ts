@@ -65,17 +65,21 @@ test('a truncated file is rejected, at any length', async () => {
   const text = await textOf();
   const file = gzipSync(text);
   for (let length = 0; length < file.length; length += 7) {
-    assert.match(refusal(file.subarray(0, length)), /no gzip file|cut off or damaged/, `${length} bytes`);
+    assert.match(
+      refusal(file.subarray(0, length)),
+      /not a gzip file|truncated or corrupt/,
+      `${length} bytes`,
+    );
   }
   const lines = text.split('\n').slice(0, -1);
   for (let count = 1; count < lines.length; count++) {
     assert.match(
       refusal(gzipSync(`${lines.slice(0, count).join('\n')}\n`)),
-      /cut off after line/,
+      /truncated after line/,
       `${count} lines`,
     );
   }
-  assert.match(refusal(gzipSync(text.slice(0, -20))), /is no JSON/);
+  assert.match(refusal(gzipSync(text.slice(0, -20))), /is not JSON/);
 });
 
 test('a corrupt or foreign file is rejected with the reason', async () => {
@@ -85,10 +89,10 @@ test('a corrupt or foreign file is rejected with the reason', async () => {
     [gzipSync(text.replace('"size":3', '"size":5')), /checksum/],
     [gzipSync([lines[0], ...lines.slice(2)].join('\n')), /checksum/],
     [gzipSync(text.replace('recording/1', 'recording/9')), /format quorate-recording\/9/],
-    [gzipSync('{"kind":"List"}\n{}\n'), /does not begin/],
-    [gzipSync('hello\n'), /line 1 is no JSON/],
-    [new TextEncoder().encode(text), /no gzip file/],
-    [new Uint8Array(), /no gzip file/],
+    [gzipSync('{"kind":"List"}\n{}\n'), /no Quorate recording header/],
+    [gzipSync('hello\n'), /line 1 is not JSON/],
+    [new TextEncoder().encode(text), /not a gzip file/],
+    [new Uint8Array(), /not a gzip file/],
   ];
   for (const [file, reason] of refused) assert.match(refusal(file), reason);
   assert.equal(refusal(gzipSync(gunzipSync(gzipSync(text)))), '');

@@ -34,7 +34,7 @@ test('work counts as stuck only past the limit, and until it ends', async () => 
   nowMs = 10 * 60_000;
   assert.deepEqual(health.stuck(), []);
   nowMs += 1000;
-  assert.deepEqual(health.stuck(), ['a pass of etcd/default/example has not ended for 601 s']);
+  assert.deepEqual(health.stuck(), ['a pass of etcd/default/example has been stuck for 601 s']);
   resolve('done');
   assert.equal(await work, 'done');
   assert.deepEqual(health.stuck(), []);

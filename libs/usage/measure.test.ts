@@ -81,8 +81,11 @@ test('it names the clusters with an unmeasured pod or PVC', async () => {
   for (const name of ['a-0', 'b-0', 'c-0']) metrics(name);
   for (const name of ['a-0', 'b-0', 'c-0', 'd-0']) claim(name);
   assert.deepEqual((await sample()).lacks, {
-    pods: { why: 'metrics-server says nothing of pod shop/a-1', keys: ['toy/shop/a'] },
-    claims: { why: 'claim shop/c-0: du ended with 1, and told no size', keys: ['toy/shop/c', 'toy/shop/d'] },
+    pods: { why: 'metrics-server has no data for pod shop/a-1', keys: ['toy/shop/a'] },
+    claims: {
+      why: 'PVC shop/c-0: du exited with 1, and printed no size',
+      keys: ['toy/shop/c', 'toy/shop/d'],
+    },
   });
 });
 

@@ -108,7 +108,7 @@ test('a restore that does not fit the volume is refused', async () => {
       new Date().toISOString(),
     );
   assert.equal((await within(204)).length, 1);
-  await assert.rejects(within(203), /203 bytes are less than twice 100 bytes of the backup, and 4 bytes/);
+  await assert.rejects(within(203), /203 bytes are less than twice 100 bytes of the backup, plus 4 bytes/);
 });
 
 test('archiving does not resume across a gap or another incarnation', async () => {

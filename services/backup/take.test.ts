@@ -235,7 +235,7 @@ test('a backup succeeds if an expired one cannot be deleted, and reports that', 
   writeFileSync(join(folder, 'unfit', job.folder, 'manifest.json'), 'no');
   const { deleted, trouble } = await at('2026-12-11T03:00:00Z', 'unfit', { keep: 1 }).taken;
   assert.deepEqual(deleted, []);
-  assert.match(trouble ?? '', /is no JSON/);
+  assert.match(trouble ?? '', /is not JSON/);
 });
 
 test('retention by age', async () => {

@@ -205,7 +205,7 @@ test('a full buffer drops the oldest records, and their clusters are reconciled 
   await until('every cluster is woken', () => woken.length === names.length);
   assert.deepEqual(woken.sort(), names.map((name) => `etcd/default/${name}`).sort());
   const [line] = log.lines;
-  assert.equal(line?.message, 'decision records were given up while NATS was away');
+  assert.equal(line?.message, 'decision records were dropped while NATS was down');
   assert.equal(line.fields['records'], names.length - nats.stored.length);
   await outbox.close();
 });

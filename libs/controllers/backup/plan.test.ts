@@ -102,10 +102,10 @@ test('the status shows the progress', () => {
     const { status, message } = planFor({ notes: begun, pods: pods(), progress });
     return [message, status?.['size']];
   };
-  assert.deepEqual(said(null), ['pod daily-backup-1 starts', undefined]);
+  assert.deepEqual(said(null), ['pod daily-backup-1 is starting', undefined]);
   assert.deepEqual(said({ doneBytes: 2048 }), ['2.0 KiB copied', '2.0 KiB']);
   assert.deepEqual(said({ doneBytes: 2048, expectedBytes: 4096 }), [
-    '2.0 KiB of some 4.0 KiB copied',
+    '2.0 KiB of about 4.0 KiB copied',
     '2.0 KiB',
   ]);
 });

@@ -132,12 +132,12 @@ test("another preset replaces the values of the first, but not the user's edits"
 test('an invalid preset changes nothing, and the field is named', async () => {
   for (const [said, named] of [
     [{ kind: 'Other' }, /is for Other, not for Toy/],
-    [{ values: { membres: 1 } }, /membres: a Toy takes no such field/],
-    [{ values: { preset: 'other' } }, /preset: a Toy takes no such field/],
+    [{ values: { membres: 1 } }, /membres: a Toy has no such field/],
+    [{ values: { preset: 'other' } }, /preset: a Toy has no such field/],
     [{ values: { members: 10 } }, /is invalid: members: /],
     [{ values: { pod: { labels: { 'quorate.io/a': 'b' } } } }, /spec.pod.labels: .* reserved/],
-    [{ limits: { 'storage.sise': { max: 1 } } }, /storage.sise: a Toy takes no such field/],
-    [{ limits: { storage: { max: 1 } } }, /storage: only single values/],
+    [{ limits: { 'storage.sise': { max: 1 } } }, /storage.sise: a Toy has no such field/],
+    [{ limits: { storage: { max: 1 } } }, /storage: only scalar fields/],
     [{ limits: { 'storage.size': { max: 'much' } } }, /is invalid: limits.storage.size.max/],
     [{ limits: { 'storage.size': { min: '1Ti' } } }, /spec.storage.size must be at least 1Ti/],
     [{ limits: { members: { oneOf: [1, 5] } } }, /spec.members must be 1 or 5/],
@@ -154,7 +154,7 @@ test('a cluster created without a preset takes only the limits of later ones', a
   for (const name of ['small', 'other']) {
     offer(name, small);
     await edit({ preset: name });
-    assert.equal(await pass(), `TakingPreset: preset ${name} gives its limits`);
+    assert.equal(await pass(), `TakingPreset: preset ${name} sets its limits`);
     assert.deepEqual([spec().members, spec().storage.size], [3, '10Gi']);
   }
   await edit({ members: 5 });
@@ -167,10 +167,10 @@ test('with the PVCs of a deleted cluster, the spec must set the fields that have
   const metadata = { namespace: 'team', name: 'shop-0', labels };
   kube.put(resourceTypes.claim, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata });
   offer('small', { values: { version: '18', members: 1, storage: { class: 'fast' } } });
-  assert.match(await pass(), /^PresetRefused: .* not state spec.version, spec.members, spec.storage.size$/);
+  assert.match(await pass(), /^PresetRefused: .* not set spec.version, spec.members, spec.storage.size$/);
   assert.deepEqual(kube.writes, []);
   await edit({ version: '17', members: 2, storage: { size: '2Gi' } });
-  assert.match(await pass(), /^TakingPreset: preset small gives spec.storage.class, its limits/);
+  assert.match(await pass(), /^TakingPreset: preset small sets spec.storage.class, its limits/);
   assert.deepEqual([spec().version, spec().members], ['17', 2]);
 });
 

@@ -201,7 +201,7 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
     return [reason, steps.map(({ step }) => step), tell];
   };
   const told = ['tellCluster', 'deleteRequest'];
-  const never = 'the backup did not become a cluster that serves within 12 h';
+  const never = 'the restored cluster did not become available within 12 h';
   const first = { name: reader.name.replace('orders', 'orders-drill') };
   assert.deepEqual(endOf(null, 0), ['Verifying', ['createPod'], undefined]);
   assert.deepEqual(endOf(null, 0, { ...first, ...verified }), [
@@ -218,7 +218,7 @@ test('a drill reads the restored data, reports the result on the cluster, and cl
   assert.deepEqual(endOf(true, 60_000, {}), ['Reading', [], undefined]);
   const all = 'the backup was restored, served within 9 s, and was read: 6 keys';
   assert.deepEqual(endOf(true, 60_000, { counts: { keys: 6 } }), ['Proven', told, all]);
-  const less = 'the backup has at least 5 keys, and what was restored has 1 key';
+  const less = 'the backup has at least 5 keys, but the restored cluster has 1 key';
   assert.deepEqual(endOf(true, 60_000, { counts: { keys: 1 } }), ['Refuted', told, less]);
   const failed = { code: 'UNREACHABLE', message: 'it does not answer', retryable: true };
   const lost = { phase: 'Failed', failed, endedAtMs: nowMs };

@@ -167,10 +167,14 @@ test('a wave starts once the earlier ones have been healthy for long enough, unl
 type Upgrade = ReturnType<typeof upgradeOf>;
 
 const failures: [what: string, happens: (upgrade: Upgrade) => unknown, told: RegExp][] = [
-  ['ceases to serve', ({ says }) => says('c0'), /it does not serve/],
+  ['ceases to serve', ({ says }) => says('c0'), /it is unavailable/],
   ['loses a member', ({ says }) => says('c0', 'Available', 'Recovering'), /Recovering/],
-  ['is back before anybody has looked', ({ says }) => says('c0', 'Available'), /not well for a moment/],
-  ['is set back', ({ named }) => Object.assign(named('c0'), { spec: { version: '1' } }), /version to 1/],
+  ['is back before anybody has looked', ({ says }) => says('c0', 'Available'), /was briefly unhealthy/],
+  [
+    'is set back',
+    ({ named }) => Object.assign(named('c0'), { spec: { version: '1' } }),
+    /version was changed to 1/,
+  ],
   ['is deleted', ({ kube, named }) => kube.remove(type, named('c0')), /it is gone/],
 ];
 for (const [what, happens, told] of failures) {
@@ -207,7 +211,7 @@ test('an unhealthy cluster is waited for, and one on a newer version is not down
   says('c1', 'Available', 'Recovering');
   assert.match(await after(10), /^2 Waiting: waiting for team\/c1: Recovering/);
   named('c1')['spec'] = { version: '3' };
-  assert.match(await after(), /^2 Stopped: team\/c1: somebody has set its version to 3/);
+  assert.match(await after(), /^2 Stopped: team\/c1: its version was changed to 3/);
 });
 
 test('an Upgrade that would be blocked does not start, and a started one cannot be retargeted', async () => {

@@ -53,7 +53,7 @@ test('rejects removing a rack that has members, and a spec with two racks', asyn
   edit({ racks: racksOf('abd') });
   assert.equal(
     (await pass()).blocked?.evidence,
-    'example-3 was made for "c", and spec.racks has that no more',
+    'example-3 was created for "c", which is no longer in spec.racks',
   );
   assert.match(
     cassandraSpec.safeParse({ racks: racksOf('ab') }).error?.message ?? '',

@@ -94,7 +94,7 @@ test('a member joins without an external port, and restarts once it has one', as
   edit({ members: 4 });
   const { status } = await until('it is ready', ({ reason }) => reason === 'Healthy' && pods().length === 4);
   assert.equal(addresses().filter((address) => address?.startsWith('nodes.example')).length, 3);
-  assert.match(JSON.stringify(status), /the service example-external-4 has no port yet/);
+  assert.match(JSON.stringify(status), /Service example-external-4 has no port yet/);
   refused.clear();
   await settle();
   assert.match(addresses()[3] ?? '', /^nodes\.example/);
@@ -107,7 +107,7 @@ test('the old external name is advertised until the certificate covers the new o
   refused.add('issueCertificate');
   edit({ externalAccess: { ...externalAccess, host: 'other.example' } });
   const { status } = await pass();
-  assert.match(JSON.stringify(status), /secret example-tls is not good for other\.example yet/);
+  assert.match(JSON.stringify(status), /Secret example-tls does not cover other\.example yet/);
   const [lost] = pods();
   assert.ok(lost);
   lost.metadata.deletionTimestamp = new Date(0).toISOString();
@@ -137,8 +137,8 @@ test('rejects external access that is unauthenticated or unusable', () => {
   const problemOf = (externalAccess: object, others: object = { tls: {}, users: [] }) =>
     kafkaSpec.safeParse({ externalAccess, ...others }).error?.issues[0]?.message;
   const named = { type: 'LoadBalancer', host: 'kafka.example' };
-  assert.match(`${problemOf(named, {})}`, /whoever reaches it could read and delete everything/);
-  assert.match(`${problemOf({ ...named, host: '10.0.0.1' })}`, /cannot be an address/);
+  assert.match(`${problemOf(named, {})}`, /any external client could read and delete all data/);
+  assert.match(`${problemOf({ ...named, host: '10.0.0.1' })}`, /not an IP address/);
   assert.equal(problemOf(named), undefined);
 });
 

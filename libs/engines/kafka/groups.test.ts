@@ -61,7 +61,7 @@ test('adding or removing spec.controllers later is reported and changes nothing'
     const { edit, pass } = await begun({ controllers: before });
     edit({ controllers: kafkaSpec.parse({ controllers: after }).controllers });
     const { blocked, steps } = await pass();
-    assert.match(blocked?.action ?? '', /^put spec.controllers back/);
+    assert.match(blocked?.action ?? '', /^revert spec.controllers/);
     assert.deepEqual(steps, []);
   }
 });

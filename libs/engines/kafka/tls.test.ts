@@ -49,10 +49,10 @@ test('reports members that still use an old certificate, and a certificate that 
   skip(65 * dayMs);
   await pass();
   edit({ paused: true });
-  assert.match(`${messageOf(await pass())}`, /nothing hinders/);
+  assert.match(`${messageOf(await pass())}`, /no problem found/);
   skip(12 * dayMs);
   const told =
-    /^example-1, example-2, example-3: its member still has a certificate that ends on .* spec.paused to false/;
+    /^example-1, example-2, example-3: it still uses a certificate that expires on .* spec.paused to false/;
   assert.match(`${messageOf(await pass())}`, told);
   skip(65 * dayMs);
   assert.match(`${messageOf(await pass())}`, /example-tls: its certificate ends on .* spec.paused to false/);

@@ -1,6 +1,6 @@
 import type { PodFact } from '../../members/index.ts';
 import type { WhyIrreplaceable } from '../../members/nodes/replace.ts';
-import { staying, whyLeaving } from '../../members/nodes/state.ts';
+import { staying, whySwitchOver } from '../../members/nodes/state.ts';
 import type { Survives } from '../../members/nodes/survival.ts';
 import { preStopSeconds } from './rules.ts';
 import { handOver } from './steps/plan.ts';
@@ -27,12 +27,8 @@ export const whyIrreplaceable: WhyIrreplaceable<World> = ({ ring, notes }, name)
   return ring.nodes.some(({ said }) => said?.moving.length) ? 'a slot is migrating' : undefined;
 };
 
-/** Why this primary should switch over. An evicted primary can do so while its `preStop` hook waits. */
-export function whyHandOver(world: World, pod: PodFact): string | undefined {
-  if (!pod.deleting) return whyLeaving(world, pod);
-  const hasTime = pod.hasPreStop && (pod.endsByMs ?? 0) - world.nowMs > preStopSeconds * 1000;
-  return hasTime ? 'its pod is terminating' : undefined;
-}
+export const whyHandOver = (world: World, pod: PodFact): string | undefined =>
+  whySwitchOver(world, pod, preStopSeconds);
 
 export const switchover: RedisSituation = {
   reason: 'Switchover',

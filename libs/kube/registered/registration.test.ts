@@ -43,11 +43,11 @@ test('a Secret with an ID and a kubeconfig registers a Kubernetes cluster', () =
 });
 
 test('what is missing or wrong is named', () => {
-  assert.match(refusalOf(secret('s', 'Far', kubeconfig())), /label quorate\.io\/kube is no id/);
-  assert.match(refusalOf(secret('s', '', kubeconfig())), /label quorate\.io\/kube is no id/);
+  assert.match(refusalOf(secret('s', 'Far', kubeconfig())), /label quorate\.io\/kube is not a valid ID/);
+  assert.match(refusalOf(secret('s', '', kubeconfig())), /label quorate\.io\/kube is not a valid ID/);
   assert.match(refusalOf(secret('s', 'far', undefined)), /key kubeconfig is missing or empty/);
   assert.match(refusalOf(secret('s', 'far', ' ')), /key kubeconfig is missing or empty/);
-  assert.match(refusalOf(secret('s', 'far', `${secretToken}: [`)), /it is no YAML/);
+  assert.match(refusalOf(secret('s', 'far', `${secretToken}: [`)), /it is not valid YAML/);
   assert.match(refusalOf(secret('s', 'far', 'just text')), /kubeconfig/);
   assert.match(
     refusalOf(secret('s', 'far', kubeconfig().replace('"far","contexts"', '"no","contexts"'))),
@@ -67,12 +67,12 @@ test('a registered kubeconfig may not name programs or files', () => {
     'client-key',
   ]) {
     const message = refusalOf(secret('s', 'far', kubeconfig({ [field]: '/etc/passwd' })));
-    assert.match(message, new RegExp(`users\\.0\\.user: ${field} is refused`), field);
+    assert.match(message, new RegExp(`users\\.0\\.user: ${field} is not allowed`), field);
   }
   const authority = kubeconfig({ token: secretToken }, { 'certificate-authority': '/etc/passwd' });
   assert.match(
     refusalOf(secret('s', 'far', authority)),
-    /clusters\.0\.cluster: certificate-authority is refused/,
+    /clusters\.0\.cluster: certificate-authority is not allowed/,
   );
 });
 

@@ -18,15 +18,15 @@ function refusals(asked: object): string[] {
 test('invalid users and databases are rejected with their paths', () => {
   assert.deepEqual(refusals({ users: [reports], databases: [{ name: 'sales', owner: 'reports' }] }), []);
   assert.deepEqual(refusals({ users: [reports, { ...reports, name: 'app' }, reports] }), [
-    'users.1.name: app is there already: choose another name',
-    'users.2.name: reports is there twice',
+    'users.1.name: app is reserved: choose another name',
+    'users.2.name: reports is listed twice',
   ]);
   assert.deepEqual(refusals({ databases: [{ name: 'sales', owner: 'reports' }] }), [
-    'databases.0.owner: reports is none of spec.users',
+    'databases.0.owner: reports is not in spec.users',
   ]);
   assert.match(
     refusals({ users: [{ ...reports, name: 'Reports; --' }] }).join(),
-    /^users\.0\.name: begins with/,
+    /^users\.0\.name: must start with/,
   );
 });
 
@@ -37,7 +37,7 @@ const worldOf = (template: object, versions: Record<string, string | null>) =>
 test('only changes are applied to the database', () => {
   const asked = { users: [reports], databases: [{ name: 'sales', owner: 'reports' }] };
   const made = accessChange(worldOf(asked, { reports: 'one' }), noAccess);
-  assert.equal(made?.why, 'user reports gets its password; database sales belongs to reports');
+  assert.equal(made?.why, 'setting the password of user reports; database sales is owned by reports');
   const present = { users: { reports: 'one' }, databases: { sales: 'reports' } };
   assert.equal(accessChange(worldOf(asked, { reports: 'one' }), present), undefined);
   assert.deepEqual(accessChange(worldOf(asked, { reports: 'two' }), present)?.users, [

@@ -43,7 +43,7 @@ test('PITR cannot target a time before the end of the backup', () => {
   const backup = { takenAt: at('08:05:00'), endedAt: at('08:15:00'), logFile: 'a' };
   const until = (time: string) => piecesUntil(Date.parse(at(time)), backup, pieces);
   assert.deepEqual(times(until('08:15:00')), ['08:10', '08:20']);
-  assert.throws(() => until('08:14:59'), /the backup ended later: 2026-12-24T08:15:00/);
+  assert.throws(() => until('08:14:59'), /before the end of the backup, 2026-12-24T08:15:00/);
 });
 
 test('a partly re-archived file also needs its beginning', () => {
@@ -60,9 +60,9 @@ test('a partly re-archived file also needs its beginning', () => {
 test('a gap ends the PITR range, and the error says where', () => {
   const backup = { takenAt: at('08:05:00'), endedAt: at('08:06:00'), logFile: 'a' };
   const until = (time: string, among: LogPiece[]) => () => piecesUntil(Date.parse(at(time)), backup, among);
-  assert.throws(until('09:15:00', pieces), /all is kept until 2026-12-24T08:40:00/);
-  assert.throws(until('08:35:00', pieces.toSpliced(1, 1)), /all is kept until 2026-12-24T08:10:00/);
-  assert.throws(until('08:35:00', pieces.slice(2)), /nothing is kept since the backup/);
+  assert.throws(until('09:15:00', pieces), /the archive ends at 2026-12-24T08:40:00/);
+  assert.throws(until('08:35:00', pieces.toSpliced(1, 1)), /the archive ends at 2026-12-24T08:10:00/);
+  assert.throws(until('08:35:00', pieces.slice(2)), /nothing was archived after the backup/);
   assert.deepEqual(piecesSince({ takenAt: at('07:00:00'), logFile: 'a' }, pieces), []);
   assert.deepEqual(piecesSince({ takenAt: at('08:05:00') }, pieces), [], 'it was made without a log');
 });

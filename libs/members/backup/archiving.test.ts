@@ -56,10 +56,10 @@ test('the status reports the PITR range', () => {
     const [condition] = continuouslyKept(world(...given));
     return `${condition?.status} ${condition?.reason}: ${condition?.message}`;
   };
-  assert.match(says(present, { sinceMs }), /^True Complete: all is kept since 2026-12-24T08:00:00Z/);
+  assert.match(says(present, { sinceMs }), /^True Complete: archiving since 2026-12-24T08:00:00Z/);
   assert.match(says(present, { sinceMs: sinceMs + 3_600_000 }), /^False NoBackup/);
   const behind = { sinceMs, untilMs: sinceMs + 5000, trouble: 'the store is full' };
-  assert.match(says(present, behind), /^False Behind: .* 2026-12-24T08:00:05Z .*the store is full/);
+  assert.match(says(present, behind), /^False Behind: .* 2026-12-24T08:00:05Z; the store is full/);
   assert.match(says(null), /^False Starting/);
   assert.match(says({ ...present, ownerUid: 'another' }), /^False NameTaken/);
 });

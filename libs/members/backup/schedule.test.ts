@@ -127,7 +127,7 @@ test('after a failure, the status still names the last complete backup', () => {
   const [condition] = backedUp({ ...given, resource: { ...given.resource, lastBackup: failed } });
   assert.equal(condition?.reason, 'Failed');
   const words =
-    'b12, 2026-12-12T02:01:00Z: no bucket. The last that was complete: b10, 2026-12-10T02:01:00Z: 1 KiB';
+    'b12, 2026-12-12T02:01:00Z: no bucket. Last complete backup: b10, 2026-12-10T02:01:00Z: 1 KiB';
   assert.equal(condition?.message, words);
   assert.deepEqual(following(failed, ended(13, true)), ended(13, true));
   assert.deepEqual(following(undefined, ended(13, false)), ended(13, false));

@@ -81,7 +81,7 @@ test('a pod whose PVC is being deleted is not recreated', () => {
   const template = { ...world.template, pod: { labels: { team: 'a' } } };
   const decided = renewing.decide({ ...world, pods, claims, template });
   assert.deepEqual([decided?.steps, decided?.about], [undefined, ['example-1']]);
-  assert.match(decided?.blocked?.evidence ?? '', /labels changed, and the claim example-1 is being deleted/);
+  assert.match(decided?.blocked?.evidence ?? '', /labels changed, but PVC example-1 is being deleted/);
 });
 
 test('a pod that would restore again is recreated without the restore, if the cluster is bootstrapped and has PVCs', () => {

@@ -57,7 +57,7 @@ export async function assertIssuedByAnother(story: ReturnType<typeof storyWith>)
 
   story.edit({ tls: {} });
   const refused = await story.until('it is refused', (plan) => degradedIn(plan) !== '');
-  assert.match(degradedIn(refused), /it stays with Issuer ours.* take spec\.tls away/);
+  assert.match(degradedIn(refused), /it stays with Issuer ours.* remove spec\.tls/);
   await story.settle();
   assert.equal(authorityIn(), authority.certificate);
   assert.ok(asked());

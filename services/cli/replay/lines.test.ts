@@ -43,9 +43,9 @@ test('a report shows the differences, the versions and the counts', () => {
     '    steps',
     '      recorded  addMember a-3',
     '      replayed  none',
-    '2026-01-01T00:00:06.000Z  sixth-pa  ScaleOut              different: etcd 2 decided, this is etcd 3',
+    '2026-01-01T00:00:06.000Z  sixth-pa  ScaleOut              different: recorded by etcd 2, replayed by etcd 3',
     ...['    steps', '      recorded  addMember a-3', '      replayed  none'],
-    '5 passes replayed: 2 equal, 2 different, 1 with nothing to compare',
+    '5 reconciles replayed: 2 equal, 2 different, 1 with nothing to compare',
   ]);
 });
 
@@ -58,7 +58,7 @@ test('a reconcile is found by ID, ID prefix or time, and shown in full', () => {
   );
   assert.deepEqual(detailLines(result('abc-1', 1), plain, true).slice(1), [
     '  etcd/default/a, decision abc-1 by worker-1, engine etcd 3',
-    '  woken by u/1/added',
+    '  triggered by u/1/added',
     '  2 of 3 members',
     '  moved    member a-3: added (no quorum)',
     ...['  spec:', '    size: 3', '  facts:', '    pods:', '      - a-1'],

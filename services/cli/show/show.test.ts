@@ -151,7 +151,7 @@ test('steps are shown with their reasons, except no-ops', () => {
   ];
   assert.deepEqual(stepLines(decision({ steps }), plain), [
     '✔ etcd/default/a: CreatePod: make the seeds',
-    '↻ etcd/default/a: CreatePod: promote a-4; looking again: not caught up',
+    '↻ etcd/default/a: CreatePod: promote a-4; precondition failed: not caught up',
   ]);
 });
 

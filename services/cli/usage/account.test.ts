@@ -60,7 +60,7 @@ test("one cluster's gap does not affect the others, and a new cluster counts imm
   );
   assert.match(
     found.gaps.map(gapLine).join('\n'),
-    /^.*memory were not measured for all of app\/shop\/young .*\n.*storage .* of app\/shop\/kept, app\/shop\/young \(no pod\)\.$/,
+    /^.*memory usage was not measured for all of app\/shop\/young .*\n.*storage .* of app\/shop\/kept, app\/shop\/young \(no pod\)\.$/,
   );
 });
 

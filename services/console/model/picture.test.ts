@@ -110,6 +110,6 @@ test('clusters are sorted by urgency, then by fault tolerance', () => {
       .toReversed()
       .sort(byNeed)
       .map(({ need }) => need.word),
-    ['Not serving', 'Blocked', 'Recovering', 'Backup at risk', 'Creating', 'Healthy'],
+    ['Unavailable', 'Blocked', 'Recovering', 'Backup at risk', 'Creating', 'Healthy'],
   );
 });

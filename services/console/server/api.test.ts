@@ -25,7 +25,7 @@ test('the buffer for a stalled reader is bounded', async (t) => {
   assert.ok((await left) <= 5001);
   await assert.rejects(async () => {
     while (!(await lines.next()).done);
-  }, /more slowly than they come/);
+  }, /reads records too slowly/);
 });
 
 test('the API serves only database clusters', async (t) => {
