@@ -1,10 +1,10 @@
 /**
- * Quorate, replication and backups log in with a role of their own, so that a DBA may do with `postgres` as they like. No name in
- * `spec.users` has a hyphen.
+ * Quorate, replication and backups use their own role, so a DBA is free to change `postgres`. It cannot collide with
+ * `spec.users`, whose names have no hyphen.
  */
 export const ownRole = 'quorate-admin';
 
-/** Makes the role, or puts it back as it was. One line, as single-user mode needs it. `password` is an SQL literal. */
+/** Creates or resets the role. One line, as single-user mode requires. `password` is an SQL literal. */
 export const restoreRole = (password: string): string =>
   [
     `DO 'BEGIN CREATE ROLE "${ownRole}"; EXCEPTION WHEN duplicate_object THEN NULL; END'`,
@@ -12,5 +12,5 @@ export const restoreRole = (password: string): string =>
     `ALTER ROLE "${ownRole}" RESET ALL`,
   ].join('; ');
 
-/** How a line of the password file begins. In pods of earlier releases it names `postgres`. */
+/** The prefix of a password file entry. Pods of earlier releases name `postgres` instead. */
 export const forAnyRole = '*:*:*:*:';

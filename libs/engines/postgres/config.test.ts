@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { configText, loweredLimits, patience } from './config.ts';
 import { postgresSpec } from './resource.ts';
 
-test('a limit that replicas need as high as their primary has it stays as the member with the highest has it', () => {
+test('a hot standby limit stays at the highest value of any member', () => {
   const running = [
     configText({ max_connections: 200 }),
     configText({ max_connections: 300, work_mem: '4MB' }),
@@ -12,19 +12,19 @@ test('a limit that replicas need as high as their primary has it stays as the me
   const kept = loweredLimits(wanted, running);
   assert.deepEqual(kept, ["max_connections = '300'"]);
   const told = `${wanted}${kept.join('\n')}\n`;
-  assert.deepEqual(loweredLimits(wanted, [told]), kept, 'and it stays so');
+  assert.deepEqual(loweredLimits(wanted, [told]), kept, 'the limit stays');
   assert.deepEqual(loweredLimits(configText({ max_connections: 400 }), [told]), []);
   assert.deepEqual(loweredLimits(configText({ max_connections: 50 }), ['']), ["max_connections = '100'"]);
-  assert.deepEqual(loweredLimits(wanted, []), [], 'where nobody copies anybody, any will do');
+  assert.deepEqual(loweredLimits(wanted, []), [], 'without replicas, any value is allowed');
 });
 
-test('members keep a tenth of the smallest volume for a log that waits, within bounds', () => {
+test('wal_keep_size is a tenth of the smallest volume, within bounds', () => {
   const kept = (...sizes: string[]) => patience(sizes)['wal_keep_size'];
   assert.deepEqual([kept('20Gi'), kept('1Ti', '10Gi'), kept('1Gi')], ['2048MB', '1024MB', '512MB']);
   assert.equal(kept('1Ti'), '4096MB');
 });
 
-test('settings that Quorate makes itself are refused, those of TLS among them', () => {
+test('settings managed by Quorate are rejected, including those for TLS', () => {
   for (const name of ['ssl', 'ssl_cert_file', 'listen_addresses'])
     assert.match(
       postgresSpec.safeParse({ config: { [name]: 'off' } }).error?.message ?? '',

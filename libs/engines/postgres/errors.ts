@@ -1,6 +1,5 @@
 import { entry, errorsOf } from '../../errors/catalogue.ts';
 
-/** The errors of PostgreSQL's servers. */
 const entries = {
   POSTGRES_UNREACHABLE: entry(
     true,

@@ -6,7 +6,7 @@ export const example: Example = {
   servers,
   tries: [
     [
-      'Look at it; describe says what was done and why:',
+      'Inspect the cluster; describe shows what was done and why:',
       'kubectl get postgres,pods && kubectl describe postgres example-postgres',
     ],
     [
@@ -15,7 +15,7 @@ export const example: Example = {
       `kubectl exec example-postgres-2 -- psql app -c 'TABLE greetings'`,
     ],
     [
-      'Take the primary away, and another one takes over:',
+      'Delete the primary and watch the failover:',
       'kubectl delete pod example-postgres-1 --wait=false && npx quorate status --watch',
     ],
   ],

@@ -5,76 +5,73 @@ import type { Answer } from '../../reconciler/contract.ts';
 import type { Behind } from '../../reconciler/lag.ts';
 import type { SlotSync } from './slots.ts';
 
-/** What a server of PostgreSQL says, as a fact. What changes while nothing happens is left out. Pure. */
+/** The status of a PostgreSQL server. Omits values that change in steady state. Pure. */
 
 export type PostgresSaid = Answer<ServerFact>;
 export type PostgresFacts = Facts<PostgresSaid>;
 
-/** How far a server has the writes of all. */
 export interface Position {
-  /** Counts the promotions that led to it. */
   timeline: number;
-  /** In bytes of the log, as 16 hexadecimal digits, so that texts can be compared. */
+  /** The LSN as 16 hex digits, so that it compares as a string. */
   bytes: string;
 }
 
-/** Who confirms writes: a client has its answer when so many of these have it on their disks. */
+/** The synchronous standbys: a commit is acknowledged once `count` of them have flushed it. */
 export interface Confirming {
   count: number;
   names: string[];
 }
 
 export interface ServerFact {
-  /** Of this run of the process. */
+  /** Changes at each restart. */
   id: string;
   version: string;
   isPrimary: boolean;
-  /** Of a replica: the member that it copies by its settings; `null` for none. */
+  /** Replica: the member in `primary_conninfo`, or `null`. */
   follows: string | null;
-  /** Of a replica: it comes to that one with TLS alone, and only if their authority knows it. */
+  /** Replica: requires TLS and verifies the primary against the CA. */
   isSecured: boolean;
-  /** Of a replica: it hears whom it copies. */
+  /** Replica: is streaming. */
   isLinked: boolean;
-  /** Of a replica that copies nobody, and has replayed all that it has. */
+  /** Replica: set once it is detached and has replayed all its WAL. */
   position: Position | null;
-  /** Of a primary. */
+  /** Primary only. */
   confirming: Confirming;
-  /** Of a primary: the members that copy it. */
+  /** Primary: the streaming replicas. */
   copies: string[];
-  /** Of a primary: those of them that replay its writes late, by their names. */
+  /** Primary: the replay lag of lagging replicas, by name. */
   behind?: Record<string, Behind>;
-  /** Of a primary: a client has been waiting for seconds until a write is confirmed. */
+  /** Primary: a commit has been waiting for synchronous replication for seconds. */
   isAwaited: boolean;
-  /** Of a primary: the users and databases that it was told to have. */
+  /** Primary: the managed users and databases. */
   access: AccessFact;
-  /** Its pod is of an earlier release, and does not let Quorate's role in yet. Or a primary lacks that role. */
+  /** The pod is from an earlier release and does not admit Quorate's role yet, or the primary lacks the role. */
   lacksAccount?: true;
-  /** Of a replica that does not stream: its volume has no room for another WAL segment. */
+  /** Replica that is not streaming: its volume has no space for another WAL segment. */
   lacksRoom?: true;
-  /** Of a primary: the logical replication slots of users. */
+  /** Primary: the users' logical replication slots. */
   slots?: string[];
   /** Absent if it has no part in slot synchronization. */
   slotSync?: SlotSync;
-  /** Settings that it takes with its next start only. */
+  /** Settings that are pending a restart. */
   restartFor: string[];
-  /** Of a primary that is to give its data to another major version: what is in the way. */
+  /** Source of a major upgrade: what blocks the upgrade. */
   obstacles?: string[];
-  /** Of one that gets such data: so many tables it has yet to copy. */
+  /** Target of a major upgrade: the number of tables left to copy. */
   uncopied?: number;
 }
 
-/** Nobody is called so: whoever waits for its word confirms nothing. */
+/** A standby name that does not exist: it blocks every commit and so fences the primary. */
 export const nobodyEver: Confirming = { count: 1, names: ['nobody'] };
 
-/** Whether it may have all data: not the successor of another major version before it takes over, nor the one before it afterwards. */
+/** A primary that can have all data: not an upgrade target before the switchover, nor the source after it. */
 export const hasAll = ({ isPrimary, uncopied, confirming }: ServerFact): boolean =>
   isPrimary && uncopied === undefined && !isDeepStrictEqual(confirming, nobodyEver);
 
-/** Whether `one` has more than `other`. */
 export const isAhead = (one: Position, other: Position): boolean =>
   one.timeline > other.timeline || (one.timeline === other.timeline && one.bytes > other.bytes);
 
-/** Of what PostgreSQL calls a location, e.g. `1/6B374D8`. */
+/** Pads an LSN such as `1/6B374D8`. */
 export const bytesOf = (location: string): string =>
   location
     .split('/')
@@ -82,12 +79,12 @@ export const bytesOf = (location: string): string =>
     .join('')
     .toUpperCase();
 
-/** The other way round. */
+/** The inverse of `bytesOf`. */
 export const locationOf = (bytes: string): string => `${bytes.slice(0, 8)}/${bytes.slice(8)}`;
 
 export const nobody: Confirming = { count: 0, names: [] };
 
-/** Of `synchronous_standby_names`, as it is written here. What somebody else has written there says nothing. */
+/** Parses `synchronous_standby_names` in Quorate's format. Any other format counts as no standbys. */
 export function readConfirming(text: string): Confirming {
   const [, count, names = ''] = /^ANY (\d+) \((.*)\)$/.exec(text) ?? [];
   if (count === undefined) return nobody;

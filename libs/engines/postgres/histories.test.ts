@@ -54,15 +54,15 @@ const stories: Stories<PostgresSpec> = {
         .kept(resourceTypes.claim)
         .some(({ metadata }) => metadata.name === claim && metadata.labels?.[labels.keepUntil] === 'forever');
     const likeness = postgresLikeness({
-      // What an upgrade has put aside is nobody's but a person's.
+      // PVCs retained by an upgrade are only for a manual rollback.
       disks: () => new Map([...node.disks()].filter(([name]) => !isAside(name))),
-      // From then on they come to all servers, whatever they are.
+      // From then on, clients connect to every server regardless of its role.
       isOpen: () => (hasOpened ||= found().length > 0),
       found: () => found()[0],
       podOf: (name) => node.kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === name),
     });
     const node = simulatedNode('postgres', likeness);
-    /** How members speak TLS, by what is noted on their pods. */
+    /** The members' TLS modes, from their pod annotations. */
     const modes = () =>
       node.kube
         .kept(resourceTypes.pod)
@@ -81,13 +81,13 @@ const stories: Stories<PostgresSpec> = {
       violations: () => [
         ...likeness.violations(),
         ...(modes().includes(onlyTls) && isToldOtherwise()
-          ? ['clients are refused that were never told to come with TLS']
+          ? ['plaintext clients are rejected before TLS was published to them']
           : []),
         ...(found().length > 1 ? [`clients find ${found().length} primaries`] : []),
       ],
       isAtGoal: (wanted) =>
         isRunning(wanted) &&
-        // The last step of either way waits until applications have read of it.
+        // In either direction, the last step waits until applications have seen the change.
         modes().every((mode) => mode > 1 === (wanted.tls !== undefined)) &&
         likeness.isWhole(wanted.members - 1) &&
         likeness.hasAccess((access) => hasUsers(access, wanted)) &&
@@ -96,5 +96,5 @@ const stories: Stories<PostgresSpec> = {
   },
 };
 
-test('whatever happens, one server leads, and no write is lost that was confirmed', () =>
+test('under random faults, there is one primary and no acknowledged write is lost', () =>
   tellStories(stories, 60));

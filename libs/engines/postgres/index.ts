@@ -9,7 +9,7 @@ import { postgresRules } from './rules.ts';
 import { postgresLikeness } from './simulator/simulator.ts';
 import { postgresSteps } from './steps/index.ts';
 
-/** PostgreSQL. runbook.ts says how it is operated. */
+/** The PostgreSQL engine. Start reading at runbook.ts. */
 export const engine = defineEngine({
   planner,
   rules: postgresRules,

@@ -35,7 +35,7 @@ async function onFourNodes(spec = {}) {
     setAside: () => names(labelled(resourceTypes.claim, labels.keepUntil)),
     degraded: (text: RegExp) =>
       story.until(
-        `it says ${text}`,
+        `the status says ${text}`,
         ({ status }) =>
           status?.conditions.some(({ type, message }) => type === 'Degraded' && text.test(message)) === true,
       ),
@@ -45,7 +45,7 @@ async function onFourNodes(spec = {}) {
   };
 }
 
-test('a NotReady node is waited for as long as the spec says; then its member is replaced, and its PVC kept for a day', async () => {
+test('a member on a NotReady node is replaced after replaceAfter, and its PVC is retained for a day', async () => {
   const story = await onFourNodes({ replaceAfter: '1h' });
   story.machines.powerOff('node2', story.nowMs());
   story.skip(59 * 60_000);
@@ -103,7 +103,7 @@ test('an eviction that arrives before the cordon is handled is a switchover, not
   assert.notEqual((await planWithGrace(1)).reason, 'Switchover');
 });
 
-test('a primary that is to be replaced hands over first', async () => {
+test('a switchover precedes the replacement of a primary', async () => {
   const story = await onFourNodes();
   const annotations = { [replaceAnnotation]: 'example-1' };
   await story.node.kube.patch(resourceTypeOf(postgresResource), 'default', 'example', {

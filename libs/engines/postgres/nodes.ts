@@ -8,7 +8,7 @@ import { copying, isLeading, type World } from './topology.ts';
 
 /** What PostgreSQL needs when a node is lost or drained. Pure. */
 
-/** Whether enough replicas are left that one of them has every acknowledged write, see situations/leading.ts. */
+/** Whether enough replicas remain that one of them has every acknowledged write. See situations/failover.ts. */
 function canFailOver(world: World, lost: string[]): boolean {
   const { followers = {}, copies } = world.notes?.leader ?? {};
   const left = copying(world).filter(({ name }) => name in followers && !lost.includes(name));
@@ -21,8 +21,10 @@ export const survives: Survives<World> = (world, lost) =>
 /** A replica has nothing that its primary lacks. */
 export const whyIrreplaceable: WhyIrreplaceable<World> = ({ primary, notes }, name) => {
   if (primary?.name === name) return 'it is the primary';
-  if (!isLeading(primary) || primary.pod.deleting) return 'no primary serves';
-  return notes?.leader?.heir || notes?.successor ? 'a switchover or a major upgrade is under way' : undefined;
+  if (!isLeading(primary) || primary.pod.deleting) return 'no primary is available';
+  return notes?.leader?.heir || notes?.successor
+    ? 'a switchover or a major upgrade is in progress'
+    : undefined;
 };
 
 export const switchover: Situation<World> = {

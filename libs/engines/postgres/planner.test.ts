@@ -4,7 +4,7 @@ import { spareOf } from '../../reconciler/forecast.ts';
 import { planner } from './planner.ts';
 import { storyOf } from './testing/scenario.ts';
 
-/** What the margin says of a cluster that is well, and whether it serves after its primary and others were lost at once. */
+/** The fault tolerance of a healthy cluster, and its availability after losing the primary and others at once. */
 async function afterLoss(members: number, lost: number) {
   const story = await storyOf({ members });
   const facts = await story.observe();
@@ -19,7 +19,7 @@ async function afterLoss(members: number, lost: number) {
   const after = await story.observe();
   const [before, left] = [facts, after].map((each) => spareOf(planner.margin(each) ?? assert.fail()));
   const serves = Object.values(planner.roles?.(after) ?? {}).includes('primary');
-  assert.equal(Number(left) >= 0, serves, 'the margin tells whether it serves');
+  assert.equal(Number(left) >= 0, serves, 'the fault tolerance predicts availability');
   return { spare: before, serves };
 }
 
@@ -30,7 +30,7 @@ for (const [members, spare] of [
   [4, 2],
   [5, 2],
 ] as const)
-  test(`of ${members} members ${spare} can be lost at once, and no more`, async () => {
+  test(`${members} members tolerate the simultaneous loss of exactly ${spare}`, async () => {
     assert.deepEqual(await afterLoss(members, spare), { spare, serves: true });
     assert.deepEqual(await afterLoss(members, spare + 1), { spare, serves: false });
   });

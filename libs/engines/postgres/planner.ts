@@ -5,7 +5,7 @@ import type { PostgresFacts } from './facts.ts';
 import { postgresRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-/** To take over needs so many followers that one of them has every confirmed write, see situations/leading.ts. Pure. */
+/** A failover needs enough standbys that one has every acknowledged write. See situations/failover.ts. Pure. */
 function margin(facts: PostgresFacts): Margin | undefined {
   const counted = marginOf(postgresRules, facts);
   return (

@@ -1,7 +1,7 @@
 import type { Tie } from '../../reconciler/contract.ts';
 import type { PostgresSaid } from './facts.ts';
 
-/** A replica says whom it copies, and whether it hears that one. How far behind it is, that one says. */
+/** A replica reports its upstream and whether it is streaming. The primary reports the lag. */
 export function tie(said: PostgresSaid, name: string, all: Record<string, PostgresSaid>): Tie {
   if (!said.ok || said.value.isPrimary) return {};
   const follows = said.value.follows ?? undefined;
@@ -9,6 +9,6 @@ export function tie(said: PostgresSaid, name: string, all: Record<string, Postgr
   const primary = all[follows ?? ''];
   if (!primary?.ok) return { follows };
   const behind = primary.value.behind?.[name];
-  // Who is still catching up is not among its copies.
+  // A replica that is still catching up is not in `copies`.
   return { follows, lag: behind || !primary.value.copies.includes(name) ? 'behind' : 'in step', behind };
 }

@@ -9,12 +9,10 @@ import { tls } from '../../members/tls/certificates.ts';
 import { versions } from '../versions.ts';
 import { checkSettings } from './config.ts';
 
-/** The Postgres resource: one server that takes writes, and replicas of it. */
-
-/** More replicas only cost: a write waits for so many of them. */
+/** More replicas only slow down commits, which wait for a share of them. */
 export const mostMembers = 9;
 
-/** Names that PostgreSQL has itself, or that every cluster has. */
+/** Built-in role and database names. */
 const reserved = /^(postgres|public|none|template[01]|pg_.*)$/;
 
 const officialImage = 'docker.io/library/postgres';
@@ -68,7 +66,7 @@ const fields = z.object({
 export const postgresSpec = fields
   .superRefine(checkAccess('app', reserved))
   .superRefine(({ version, image }, context) => {
-    // An older server does not know wal_keep_size, and would not start. The tags of other images may count otherwise.
+    // Older servers lack wal_keep_size and would not start. Other images may use a different tag scheme.
     if (image === officialImage && partsOf(version).major < 13)
       context.addIssue({ code: 'custom', path: ['version'], message: 'must be 13.0 or later' });
   });

@@ -13,20 +13,19 @@ import { tie } from './replication.ts';
 import { mostMembers, type PostgresSpec, postgresResource } from './resource.ts';
 import { postgresState } from './state.ts';
 
-/** What clients look for: the label of the members, and the ends of their services' names. */
+/** Values of the role label, and suffixes of the Service names. */
 export const roles = { primary: 'primary', replica: 'replica' };
 
 /**
- * How a member begins where its volume is empty: the very first one with an empty database, all others as the primary; the first one
- * of another major version with all that the primary has.
+ * How an empty volume is initialized: `first` creates an empty database, `later` clones the primary, and `successor`
+ * subscribes to it for a major upgrade.
  */
 export type Start = 'first' | 'later' | 'successor';
 
-/** It answers, and is not only to be one when it has all data of another major version. */
+/** Responds, and is not the target of an unfinished major upgrade. */
 const isMember = (said: PostgresSaid): said is Extract<PostgresSaid, { ok: true }> =>
   said.ok && said.value.uncopied === undefined;
 
-/** What has to be known of PostgreSQL to make its members. */
 export const postgresRules: Rules<PostgresSpec, PostgresSaid, Start> = {
   name: 'postgres',
   resource: postgresResource,
@@ -39,8 +38,8 @@ export const postgresRules: Rules<PostgresSpec, PostgresSaid, Start> = {
   tie,
   role: (said) => (isMember(said) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined),
   lacksRoom: (said) => said.ok && said.value.lacksRoom === true,
-  restoreLogin: `let the role postgres log in on the primary, and its readiness probe restores the role ${ownRole}. As any superuser: ALTER ROLE postgres LOGIN`,
-  // Each server says itself what it takes with its next start only.
+  restoreLogin: `allow the role postgres to log in on the primary; the readiness probe then restores the role ${ownRole}. As any superuser, run: ALTER ROLE postgres LOGIN`,
+  // The server itself reports which settings need a restart.
   takes: () => true,
   process,
 };
@@ -83,7 +82,7 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
   return {
     command: ['sh', '-c', asPostgres, begin, start],
     variables: [
-      // By these psql finds the server of its own pod.
+      // Lets psql connect to the local server.
       { name: 'PGHOST', value: dataFolder },
       { name: 'PGUSER', value: 'postgres' },
       { name: 'PGPASSFILE', value: passwordFile },
@@ -95,7 +94,7 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
     ...(tls?.members && { secrets: { [tlsFolder]: tls.members.files.secret } }),
     restore: ['sh', '-c', unpack],
     readinessProbe,
-    // However long it takes to copy the data, or to replay it.
+    // A base backup or WAL replay can take arbitrarily long.
     startupProbe: {
       tcpSocket: { port: clientPort },
       periodSeconds: 1,
@@ -104,7 +103,7 @@ function process({ cluster, start, template: { tls } }: NewMember<PostgresSpec, 
     },
     livenessProbe,
     beforeEnd: preStop,
-    // It writes all that it has in memory before it ends.
+    // Allows for the shutdown checkpoint.
     endsWithinSeconds: 120,
   };
 }

@@ -46,22 +46,22 @@ import { processOf } from './steps/plan.ts';
 import { withTls } from './tls.ts';
 import { copying, isLeading, serversOf, type World } from './topology.ts';
 
-/** How one primary of PostgreSQL is operated, with its replicas. No write that was confirmed is ever lost. */
+/** The runbook for a PostgreSQL primary and its replicas. Invariant: no acknowledged write is lost. */
 
 const well: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, replicas }) => ({
-    message: `all well: ${primary?.name} leads, and ${replicas.length} replicas copy it`,
+    message: `healthy: ${primary?.name} is primary, with ${replicas.length} streaming replicas`,
     requeueAfterMs: 10_000,
   }),
 };
 
-/** One member may be away, where a replica could take over. One without a pod is away already. */
+/** One member may be down if a replica could be promoted. A member without a pod is already down. */
 const leastReady = (world: World): number =>
   Math.max(world.servers.length, world.template.members) -
   (isLeading(world.primary) && copying(world).length > 0 ? 1 : 0);
 
-/** Clients find each member by what it is, as soon as it is that. */
+/** Keeps the role labels current in each of these situations. */
 const kept = (situations: Situation<World>[]): Situation<World>[] =>
   situations.map(({ reason, decide }) => ({
     reason,
@@ -69,7 +69,7 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
       const decided = decide(world);
       if (!decided) return decided;
       const { primary, replicas, pods, former } = world;
-      // While it hands over, clients may have been turned away from it already.
+      // During a switchover, the primary's label may already have been removed.
       const { leader, successor } = world.notes ?? {};
       const isHandingOver = leader?.heir !== undefined || successor?.takingAtMs !== undefined;
       const steps =
@@ -88,8 +88,8 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
   }));
 
 /**
- * Who takes over is decided before anything is done for members that are away: a pod may be refused for hours. But where all else
- * is done, one of them may be what is waited for.
+ * Failover comes before recreating missing members, because a pod can be rejected for hours. But a failover with
+ * nothing left to do may be waiting for one of those members.
  */
 const promoting = [handingOver, takingOver].map((first) =>
   meanwhile<World>(first, returning, settingsTaken, correctingDown),
@@ -101,7 +101,7 @@ const usersChanged = accessChanged<World>(({ primary }) =>
     : undefined,
 );
 
-/** Whoever pauses it while a successor takes over would leave it without writes. So that comes to its end first. */
+/** Pausing during an upgrade's switchover would leave writes blocked, so the switchover finishes first. */
 const pausedWhole: Situation<World> = {
   reason: paused.reason,
   decide(world) {
@@ -155,7 +155,7 @@ const runbook: Situation<World>[] = [
   ]),
 ];
 
-/** What members are told beside the settings that the spec asks for, or in their place: the last line of a name counts. */
+/** Config lines that add to or override spec.config. The last line for a setting wins. */
 function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' | 'keptLimits'> {
   const { template, notes, pods, claims, servers } = world;
   const { config } = template;
@@ -171,7 +171,7 @@ function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' 
       sizes.filter((size) => typeof size === 'string'),
     ),
   ].map((line) => `${line}\n`);
-  // The spec may say otherwise.
+  // spec.config can override this.
   const patient = template.backup?.continuous
     ? configText(patience(sizes.filter((size) => typeof size === 'string')))
     : '';
@@ -181,7 +181,6 @@ function withOwnLines(world: Omit<World, 'keptLimits'>): Pick<World, 'template' 
   };
 }
 
-/** Decides what to do for a cluster of PostgreSQL. Pure. */
 export const plan = planBy<PostgresSpec, PostgresSaid, World>({
   rules: postgresRules,
   see(seen) {

@@ -7,17 +7,16 @@ export const memberSlotPrefix = 'quorate_member_';
 
 export const memberSlotName = (number: number): string => `${memberSlotPrefix}${number}`;
 
-/** What a server says of slot synchronization. */
 export interface SlotSync {
-  /** Logical slots with `failover` that were created on this server, or taken over by it. */
+  /** Logical slots with `failover` that this server created or inherited at promotion. */
   own: string[];
-  /** Of a replica: the copies that a promotion would keep. */
+  /** Replica: the synced slots that would survive a promotion. */
   synced: string[];
   /** The physical slots of members. */
   physical: string[];
   /** `synchronized_standby_slots`: logical consumers get no WAL before these have it. */
   awaited: string[];
-  /** Of a replica: `primary_slot_name`, or empty. */
+  /** Replica: `primary_slot_name`, or empty. */
   streamsFrom: string;
 }
 

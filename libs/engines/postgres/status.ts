@@ -5,7 +5,7 @@ import type { ClusterStatus } from '../../reconciler/contract.ts';
 import { slotsSurvive } from './situations/slots.ts';
 import { isLeading, type Server, type World } from './topology.ts';
 
-/** The status of a cluster of PostgreSQL: it serves while its primary takes writes. Pure. */
+/** A PostgreSQL cluster is available while its primary accepts writes. Pure. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
   const { servers, primary, replicas, pods, template, notes, askedVersion } = world;
   const serves = ({ said, pod }: Server) => pod && said && (said.isPrimary || said.isLinked);
@@ -15,9 +15,9 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   const lowest = lowestVersion(pods.flatMap(({ version }) => version || [])) ?? template.version;
   const formed = notes?.formed === true;
   const status = statusFor(world, reason, decided, {
-    // One that does not answer us may well serve.
+    // A primary that Quorate cannot reach may still serve clients.
     serves: formed && (isLeading(primary) || replicas.some(({ said }) => said?.isLinked)),
-    sentence: 'the primary takes writes',
+    sentence: 'the primary accepts writes',
     ready,
     unready: servers.map(({ name }) => name).filter((name) => !ready.includes(name)),
     wanted: template.members,
@@ -25,7 +25,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     currentVersion: lowest,
     formed,
     targetVersion: formed && lowest !== askedVersion ? askedVersion : undefined,
-    advice: 'They are changed one after another.',
+    advice: 'Members are updated one at a time.',
   });
   return { ...status, conditions: [...status.conditions, ...slotsSurvive(world)] };
 }

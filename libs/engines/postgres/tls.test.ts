@@ -18,14 +18,14 @@ const areAll =
 const secretsOf = ({ node: { kube } }: Story, ...names: string[]) =>
   kube.kept(resourceTypes.secret).filter(({ metadata }) => names.includes(metadata.name));
 
-test('members turn to TLS with one restart, and for another certificate they need none', async () => {
+test('enabling TLS takes one restart, and rotating the certificate takes none', async () => {
   const story = await storyOf({ members: 3 });
   const { node, pods, pass } = story;
   const { kube } = node;
   const runs = new Set<string | undefined>();
   const until = async (is: () => boolean) => {
     for (let count = 0; !is(); count++) {
-      assert.ok(count < 400, 'it never happens');
+      assert.ok(count < 400, 'timed out');
       node.tick();
       await pass();
       for (const { metadata } of pods()) runs.add(metadata.uid);
@@ -36,7 +36,7 @@ test('members turn to TLS with one restart, and for another certificate they nee
 
   Object.assign(resource['spec'] as object, { tls: {} });
   await until(areAll(onlyTls, story));
-  assert.equal(runs.size, 6, 'three before, and three since');
+  assert.equal(runs.size, 6, 'three old pods and three new ones');
 
   const certificate = () => secretsOf(story, 'example-tls')[0];
   const before = certificate();
@@ -52,7 +52,7 @@ test('members turn to TLS with one restart, and for another certificate they nee
   assert.equal(runs.size, 9);
 });
 
-test('where nobody knows their authority any more, members that are made again have another', async () => {
+test('if the CA is lost, recreated members get a new one', async () => {
   const story = await storyOf({ members: 3, tls: {} });
   const { node, pods, pass } = story;
   for (const secret of secretsOf(story, 'example-ca', 'example-tls'))
@@ -64,7 +64,7 @@ test('where nobody knows their authority any more, members that are made again h
   assert.deepEqual(secretsOf(story, 'example-ca', 'example-tls'), []);
   for (const pod of pods()) node.kube.remove(resourceTypes.pod, pod);
   for (let count = 0; (await pass()).reason !== 'Healthy'; count++) {
-    assert.ok(count < 200, 'it does not become well');
+    assert.ok(count < 200, 'the cluster does not become healthy');
     node.tick();
   }
   assert.equal(secretsOf(story, 'example-ca', 'example-tls').length, 2);

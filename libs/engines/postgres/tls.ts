@@ -6,21 +6,21 @@ import { onlyTlsLine } from './pod/files.ts';
 import type { PostgresSpec } from './resource.ts';
 
 /**
- * How members come to speak TLS while they serve, and cease to. A pod gets its certificate when it is made, so all of them are made again
- * between the first two modes, one after another. To the others they are told to turn, and read a new certificate, while they run.
+ * Enables and disables TLS online. The certificate is mounted at pod creation, so moving between the first two modes
+ * takes a rolling update. Other mode changes and certificate rotation only take a reload.
  */
 
-/** In the settings of members to whom clients come with TLS, so that they are told of it. */
+/** In the members' config once clients use TLS, so that the mode change reaches the members. */
 const clientsLine = '# clients come with TLS';
 
-/** The world, whose members are made to speak TLS as far as they may by now. */
+/** Sets the template to the furthest TLS mode that is safe now. */
 export function withTls(world: World<PostgresSpec, PostgresSaid>): World<PostgresSpec, PostgresSaid> {
   const { spec, template, notes } = world;
   const present = modesOf(world);
   const turn = turnTls(world, spec.tls !== undefined, onlyTls, present);
-  // Where all members are away, they return as some that take every client.
+  // If all members are down, they return in a mode that accepts every client.
   const [first = Math.min(turn.mode, onlyTls - 1)] = present;
-  // In the first mode and in the last one, there are clients that members do not take.
+  // The first and last modes each reject some clients.
   const isChoosy = turn.mode === 0 || turn.mode === onlyTls;
   const isWaiting = notes?.formed && isChoosy && !isKnown(world) && present.every((each) => each === first);
   const mode = isWaiting ? first : turn.mode;
@@ -33,7 +33,7 @@ export function withTls(world: World<PostgresSpec, PostgresSaid>): World<Postgre
     template: {
       ...template,
       issuesFor,
-      // They restart for no other certificate.
+      // Certificate rotation needs no restart.
       tls: tlsIn(mode, { ...turn, trusts: '' }),
       config: { ...config, text: [config.text, ...lines.map((line) => `${line}\n`)].join('') },
       settings: { ...template.settings, 'spec.tls': turn.files },

@@ -11,35 +11,35 @@ import type { PostgresSaid, ServerFact } from './facts.ts';
 import type { PostgresSpec } from './resource.ts';
 import type { Notes } from './state.ts';
 
-/** The primary and its replicas, put together from what all servers said and from the notes, which say who is to lead. Pure. */
+/** The primary and its replicas, from the members' status and the stored state, which names the primary. Pure. */
 
 export type Leader = NonNullable<Notes['leader']>;
 
 export type Server = Member<ServerFact>;
 
-/** One that answers. */
+/** A server that responds. */
 export type Living = Server & { pod: PodFact; said: ServerFact };
 
 export interface World extends AnyWorld<PostgresSpec, PostgresSaid, Notes> {
-  /** All that have a pod or data, sorted by number. */
+  /** Members with a pod or data, sorted by number. */
   servers: Server[];
-  /** Who is to lead, by the notes; `undefined` where they name nobody, or its data is gone for good. */
+  /** The recorded primary. `undefined` if there is none, or its data is permanently lost. */
   primary: Server | undefined;
   /** All others. */
   replicas: Server[];
-  /** It gets all data for another major version, and is no member yet. */
+  /** The target of a major upgrade. Not a member yet. */
   successor: Server | undefined;
-  /** Of those that were members before such an upgrade. They are in nothing else. */
+  /** Objects of the pre-upgrade members. They appear in no other field. */
   former: Pick<AnyWorld, 'pods' | 'claims'>;
-  /** By the spec, also where its data cannot be brought to it: `wantedVersion` is one that it can be brought to. */
+  /** spec.version, even if it cannot read the data directory. `wantedVersion` always can. */
   askedVersion: string;
-  /** Settings that stay as members have them, and not as the spec asks for them. */
+  /** Settings held at their running values instead of the spec's. */
   keptLimits: string[];
 }
 
 type Seen = AnyWorld<PostgresSpec, PostgresSaid, Notes>;
 
-/** The pods and claims of the members of now, and of those that were members before an upgrade or are to be after it. */
+/** Splits pods and PVCs into current members, pre-upgrade members and the upgrade target. */
 function generationsOf({ cluster, notes, resource, pods, claims }: Seen) {
   // A restore replaces all of them.
   const { before, successor } = resource.replacement ? {} : (notes ?? {});
@@ -69,14 +69,14 @@ export function serversOf(
 export const isLiving = (server: Server | undefined): server is Living =>
   server?.said !== undefined && server.pod !== undefined;
 
-/** It takes writes, by its own word. */
+/** Reports itself as primary. */
 export const isLeading = (server: Server | undefined): server is Living =>
   isLiving(server) && server.said.isPrimary;
 
-/** It is there, or its data is and will have a pod. */
+/** Has a pod, or a PVC that will get one. */
 export const hasReturned = ({ pod, claim }: Server): boolean => pod !== undefined || isKept(claim);
 
-/** Those that copy the primary and will go on doing so. */
+/** Streaming replicas that are not about to stop. */
 export const copying = ({ primary, replicas }: World): Living[] =>
   replicas
     .filter(isLiving)

@@ -8,19 +8,18 @@ import { openClient, tlsOptions } from '../client/connection.ts';
 import { postgresError } from '../errors.ts';
 import { backupName } from '../pod/files.ts';
 
-/** How long a server may take to let somebody in, in milliseconds. */
 const connectTimeoutMs = 5000;
 
-/** So many bytes wait for their reader before the server is let wait, too. */
+/** Backpressure threshold. */
 const mostWaitingBytes = 1 << 20;
 
-/** It ends with its connection. */
+/** The slot is temporary: it is dropped with its connection. */
 const slotName = (): string => `quorate_backup_${randomBytes(4).toString('hex')}`;
 
-/** What the messages of a base backup begin with (PostgreSQL 15, "Streaming Replication Protocol", BASE_BACKUP). */
+/** See PostgreSQL 15, "Streaming Replication Protocol", BASE_BACKUP. */
 const messageTypes = { archive: 'n'.charCodeAt(0), data: 'd'.charCodeAt(0) };
 
-/** Older servers have another syntax and other messages for BASE_BACKUP, and would answer with a syntax error. */
+/** Older servers use a different BASE_BACKUP syntax and message format, and would return a syntax error. */
 export function assertCanBackUp(version: string): void {
   if (partsOf(version).major >= 15) return;
   const why = `backups need PostgreSQL 15 or later, and this is ${version}: raise spec.version, or use pg_dumpall`;
@@ -28,8 +27,8 @@ export function assertCanBackUp(version: string): void {
 }
 
 /**
- * Begins a base backup, and answers its tar archives: `<oid>.tar` for each tablespace, and last the data folder with as much WAL as
- * makes them whole. Read them in that order. One that is not whole fails.
+ * Starts a base backup and returns its tar archives: `<oid>.tar` per tablespace, then the data directory with the WAL
+ * needed for consistency. Read them in that order. An incomplete archive fails its stream.
  */
 export async function baseBackupOf(host: string, { password, tls, signal }: Access): Promise<CopyPart[]> {
   const failure = (error: unknown) => postgresError('POSTGRES_UNREACHABLE', `${host}: ${messageOf(error)}`);
@@ -55,7 +54,7 @@ export async function baseBackupOf(host: string, { password, tls, signal }: Acce
     for (const { stream } of archives) stream.destroy(failure(error));
     end();
   }
-  client.on('error', fail).once('end', () => fail('the connection has ended'));
+  client.on('error', fail).once('end', () => fail('the connection was closed'));
 
   const query = {
     submit(connection: Connection) {
@@ -69,10 +68,10 @@ export async function baseBackupOf(host: string, { password, tls, signal }: Acce
     handleDataRow({ fields: [oid] }: { fields: (string | null)[] }) {
       if (results !== 2) return;
       const stream = new Readable({ highWaterMark: mostWaitingBytes, read: () => source?.resume() });
-      // Its reader may come later, and is told then.
+      // A reader that attaches later still gets the error.
       stream
         .on('error', () => undefined)
-        .once('close', () => stream.readableEnded || fail('nobody reads it'));
+        .once('close', () => stream.readableEnded || fail('the reader closed the stream'));
       archives.push({ name: oid ? `${oid}.tar` : backupName, stream });
     },
     handleCommandComplete() {
@@ -80,7 +79,7 @@ export async function baseBackupOf(host: string, { password, tls, signal }: Acce
     },
     handleCopyData({ chunk }: { chunk: Buffer }) {
       if (chunk[0] === messageTypes.archive) archives[index++]?.stream.push(null);
-      // The next message may be written where this one is.
+      // Copy the chunk: the driver may reuse its buffer.
       if (chunk[0] === messageTypes.data && !archives[index]?.stream.push(Buffer.from(chunk.subarray(1))))
         source?.pause();
     },

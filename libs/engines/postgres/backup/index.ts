@@ -16,10 +16,9 @@ import { tablesOf } from './tables.ts';
 import { log } from './wal.ts';
 import { fileAt } from './wal-files.ts';
 
-/** How long a server may take to say how it is, in milliseconds. */
 const answerTimeoutMs = 5000;
 
-/** How long a replica may take to get what its primary had, in milliseconds. Then that one is copied itself. */
+/** If no replica catches up in this time, the backup is taken from the primary. */
 const catchUpMs = 10_000;
 
 interface Server {
@@ -27,7 +26,7 @@ interface Server {
   said: ServerFact;
 }
 
-/** All files of a replica that has what was confirmed by now; or of the primary, where there is none. */
+/** Takes a base backup from a replica that has every acknowledged write, or else from the primary. */
 export const copying: Copying = {
   smallest: { members: 1 },
   isUnpacked: true,
@@ -35,11 +34,12 @@ export const copying: Copying = {
   async copy(hosts, access) {
     const servers = await askAll(hosts, access);
     const primary = servers.find(({ said }) => hasAll(said));
-    if (!primary) throw postgresError('POSTGRES_UNREACHABLE', 'no primary among those that answer');
+    if (!primary)
+      throw postgresError('POSTGRES_UNREACHABLE', 'none of the responding members is the primary');
     const replicas = servers.filter(({ host }) => primary.said.copies.includes(nameOf(host)));
     const reached = await serverAt(primary.host, access).shows();
     const copied = await copyOf(await spareOf(primary, replicas, reached, access), access);
-    // The copy has all until its end, which is later.
+    // The backup contains all WAL up to its end, which is after this LSN.
     return { ...copied, logFile: fileAt({ ...reached, bytes: Number.parseInt(reached.bytes, 16) }) };
   },
 
@@ -52,7 +52,7 @@ export const copying: Copying = {
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),
 
-  /** The image of the member has unpacked it. Its passwords are those of the cluster that it is from. */
+  /** The member's image has unpacked the backup. It still has the source cluster's passwords. */
   async settle(folder) {
     const [data, restored] = [join(folder, 'db'), join(folder, restoredFolder)];
     if (!existsSync(data) && existsSync(restored)) {
@@ -82,7 +82,7 @@ async function askAll(hosts: string[], access: Access): Promise<Server[]> {
   throw postgresError('POSTGRES_UNREACHABLE', why.join('; '));
 }
 
-/** A replica that has all that its primary has confirmed by now; that one itself, where there is none in time. */
+/** A replica that catches up to `reached` in time, or else the primary. */
 async function spareOf(
   primary: Server,
   replicas: Server[],

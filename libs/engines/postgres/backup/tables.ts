@@ -3,11 +3,11 @@ import type { Ask } from '../client/connection.ts';
 
 const databases = 'SELECT datname AS name FROM pg_database WHERE datallowconn AND NOT datistemplate';
 
-/** Those of users, but for temporary ones. Their numbers stay where they get other names. */
+/** Non-temporary user tables, by OID, which survives a rename. */
 const tables = `SELECT oid::text AS name FROM pg_class
   WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND oid >= 16384`;
 
-/** The databases of a server, and the tables in all of them. Each database has to be asked for its own. */
+/** `pg_class` is per database, so each database is queried separately. */
 export async function tablesOf(ask: Ask): Promise<Names> {
   const namesIn = async (text: string, database?: string) =>
     (await ask<{ name: string }>(text, database)).map(({ name }) => name);

@@ -2,17 +2,17 @@ import { QuorateError } from '../../../errors/catalogue.ts';
 import type { LogPlace } from '../../../reconciler/backup.ts';
 import { bytesOf } from '../facts.ts';
 
-/** The files of PostgreSQL's log, and how it goes on where another server has taken over. Pure. */
+/** WAL segment names, and how archiving continues across timeline switches. Pure. */
 
-/** By this name a server knows who follows its log to keep it, and is none of its replicas. */
+/** The archiver's `application_name`, which distinguishes it from replicas. */
 export const logReader = 'quorate-log';
 
-/** As `initdb` makes them where it is told nothing else. */
+/** The default segment size of `initdb`. */
 export const fileBytes = 16 << 20;
 
 const filesPerName = 2 ** 32 / fileBytes;
 
-/** A place in the log. Each promotion begins a timeline, which has all of the one before until there. */
+/** An LSN on a timeline. Each promotion forks a new timeline. */
 export interface LogLocation {
   timeline: number;
   bytes: number;
@@ -20,7 +20,6 @@ export interface LogLocation {
 
 export const digits = (number: number): string => number.toString(16).toUpperCase().padStart(8, '0');
 
-/** The file that says which timelines led to this one. */
 export const historyOf = (timeline: number): string => `${digits(timeline)}.history`;
 
 export function fileAt({ timeline, bytes }: LogLocation): string {
@@ -35,12 +34,13 @@ function locationIn({ file, offset }: LogPlace): LogLocation {
   return { timeline, bytes: (high * filesPerName + low) * fileBytes + offset };
 }
 
-/** Of what PostgreSQL calls a location, e.g. `1/6B374D8`. */
+/** Parses an LSN such as `1/6B374D8`. */
 export const numberOf = (location: string): number => Number.parseInt(bytesOf(location), 16);
 
 /**
- * What comes after `last` at a server that has got to `present`, whose timeline has this history. `isBegun`: a timeline begins with
- * it. A file that two timelines share is read again from its beginning: PostgreSQL wants that of the later one.
+ * Where to resume after `last`, on a server that is at `present` with this timeline history. `isBegun`: a new timeline
+ * starts there. A segment shared by two timelines is reread from its start, because recovery needs the later timeline's
+ * version.
  */
 export function nextIn(
   history: string,
@@ -51,12 +51,14 @@ export function nextIn(
   if (!last) return { place: { ...present, bytes: beginningOf(present.bytes) }, isBegun: false };
   const [from, isHistory] = [locationIn(last), last.file === historyOf(locationIn(last).timeline)];
   if (from.timeline > present.timeline)
-    throw new Error(`it is at timeline ${present.timeline}, and ${from.timeline} has begun`);
+    throw new Error(
+      `the server is on timeline ${present.timeline}, but the archive is on timeline ${from.timeline}`,
+    );
   const path = [...endsIn(history), { timeline: present.timeline, bytes: Number.POSITIVE_INFINITY }];
   const index = path.findIndex(({ timeline }) => timeline === from.timeline);
   const [before, own, after] = [path[index - 1], path[index], path[index + 1]];
   if (!own) {
-    const why = `timeline ${from.timeline} was given up, and did not lead to ${present.timeline}`;
+    const why = `timeline ${from.timeline} was abandoned and is not an ancestor of timeline ${present.timeline}`;
     throw new QuorateError('LOG_INTERRUPTED', why);
   }
   if (isHistory) return { place: { ...own, bytes: beginningOf(before?.bytes ?? 0) }, isBegun: false };
@@ -64,7 +66,7 @@ export function nextIn(
   return { place: { timeline: after.timeline, bytes: beginningOf(own.bytes) }, isBegun: true };
 }
 
-/** Where each timeline ended that led to the one of this history. */
+/** The switch point of each ancestor timeline. */
 const endsIn = (history: string): LogLocation[] =>
   history.split('\n').flatMap((line) => {
     const [, timeline, location] = /^\s*(\d+)\t(\S+)/.exec(line) ?? [];

@@ -18,28 +18,28 @@ import {
 } from './wal-files.ts';
 
 /**
- * Follows the log of a primary ("write-ahead log") as its replicas do. It needs no slot: each member keeps as much of it as
- * `wal_keep_size` says, also one that is to take over, and no more.
+ * Streams WAL from the primary, as a replica does. No slot is needed: every member, including a future primary, retains
+ * `wal_keep_size` of WAL and no more.
  */
 
-/** How long a server may take to let somebody in, and to confirm a write, in milliseconds. */
+/** Applies to connecting and to commits. */
 const answerTimeoutMs = 10_000;
 
-/** How often a write of ours shows until when all is here, in milliseconds. */
+/** Interval of the marker write, which proves up to what time the archive is complete. */
 const markEveryMs = 10_000;
 
-/** How often the server is told that we are there, and asked whether it is, in milliseconds. It hears of its replicas as often. */
+/** Interval of status updates, which also request a reply. Replicas report at the same rate. */
 const replyEveryMs = 1000;
 
-/** One that is silent for so long is lost, in milliseconds. */
 const longestSilenceMs = 15_000;
 
-/** So many blocks wait for their reader before the server is let wait, too. Each has 128 KiB at most. */
+/** Backpressure threshold, in blocks of at most 128 KiB. */
 const mostWaiting = 32;
 
 /**
- * A write, and when it began. Once it is confirmed, all is in the log before it that was confirmed by then: also where another server
- * has taken over since, because one that is given up confirms nothing. While one of ours still waits for that, there is no other.
+ * A marker write that returns its start time. Once it commits, every write acknowledged by that time precedes it in the
+ * WAL. This holds across a failover, because a fenced primary acknowledges nothing. No new marker is written while one
+ * is waiting.
  */
 const mark = `SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::text AS begun,
   pg_logical_emit_message(true, 'quorate', '')
@@ -57,7 +57,7 @@ export const log: WrittenLog = {
         clientOf(host, own, { replication: 'true' }),
         clientOf(host, own, { database: 'postgres', query_timeout: answerTimeoutMs }),
       ]);
-      // A server that is to end waits until who follows it has all, however long that takes. This connection it ends before.
+      // A shutdown waits indefinitely for WAL receivers to catch up, but closes this connection first.
       writer.once('end', end);
       const { place, isCurrent, history } = await nextPlace(source, last);
       if (history) yield { file: historyOf(place.timeline), offset: 0, data: history };
@@ -66,7 +66,7 @@ export const log: WrittenLog = {
       access.signal.throwIfAborted();
       if (error instanceof QuorateError) throw error;
       const why = `${host}: ${messageOf(error)}`;
-      // PostgreSQL has deleted the file ("undefined_file").
+      // undefined_file: the segment has been removed.
       const isGone = (error as { code?: string }).code === '58P01';
       throw isGone ? new QuorateError('LOG_INTERRUPTED', why) : postgresError('POSTGRES_UNREACHABLE', why);
     } finally {
@@ -88,7 +88,7 @@ const clientOf = (host: string, { password, tls, signal }: Access, more: object)
     signal,
   );
 
-/** Where it goes on, by what the server knows of its promotions. `history`: of the one that comes next there. */
+/** Where to resume, according to the server's timeline history. `history` is set when a new timeline starts there. */
 async function nextPlace(source: Client, last: LogPlace | undefined) {
   const ask = async <Row extends object>(text: string): Promise<Row | undefined> =>
     (await source.query<Row>({ text, query_timeout: answerTimeoutMs } as QueryConfig)).rows[0];
@@ -107,7 +107,7 @@ async function nextPlace(source: Client, last: LogPlace | undefined) {
   };
 }
 
-/** What is written from there on; on a timeline that is over, until its end. `writer`: with which to show until when all is here. */
+/** Streams WAL from this LSN, up to the switch point on an old timeline. `writer` writes the markers. */
 async function* blocksFrom(
   { timeline, bytes }: LogLocation,
   source: Client,
@@ -135,9 +135,9 @@ async function* blocksFrom(
   };
   const setMark = async (on: Client) => {
     const [made] = (await on.query<{ begun: string }>(mark)).rows;
-    if (!made) throw new Error('a write still waits until it is confirmed');
+    if (!made) throw new Error('an earlier marker write is still waiting for synchronous replication');
     const [now] = (await on.query<{ location: string; file: string }>(reached)).rows;
-    if (!now?.file.startsWith(digits(timeline))) throw new Error('another server leads by now');
+    if (!now?.file.startsWith(digits(timeline))) throw new Error('the primary has changed');
     marked = { bytes: numberOf(now.location), untilMs: Number(made.begun) };
     pushMark();
   };
@@ -152,7 +152,7 @@ async function* blocksFrom(
     handleCopyData({ chunk }: { chunk: Buffer }) {
       heardMs = performance.now();
       if (chunk[0] !== messageTypes.data) return;
-      // The next message may be written where this one is.
+      // Copy the chunk: the driver may reuse its buffer.
       let data = Buffer.from(chunk.subarray(dataAt));
       while (data.length > 0) {
         const ofFile = data.subarray(0, fileBytes - (received % fileBytes));
@@ -168,10 +168,10 @@ async function* blocksFrom(
     handleCommandComplete: () => undefined,
   };
   source.query(query as unknown as Submittable);
-  source.once('end', () => fail(new Error('the connection has ended')));
+  source.once('end', () => fail(new Error('the connection was closed')));
   const replies = setInterval(() => {
     if (socket?.isPaused()) heardMs = performance.now();
-    if (performance.now() - heardMs > longestSilenceMs) fail(new Error('the server is silent'));
+    if (performance.now() - heardMs > longestSilenceMs) fail(new Error('the server does not respond'));
     else reply(source, received);
   }, replyEveryMs);
   const ended = new AbortController();
@@ -187,11 +187,11 @@ async function* blocksFrom(
   }
 }
 
-/** PostgreSQL, "Streaming Replication Protocol", START_REPLICATION: data of the log follows its place and the time. */
+/** See "Streaming Replication Protocol", START_REPLICATION: WAL data follows a header with the LSN and time. */
 const messageTypes = { data: 'w'.charCodeAt(0), reply: 'r'.charCodeAt(0) };
 const dataAt = 25;
 
-/** A server ends the connection of somebody who is silent. That we have written anything to a disk it is not told. */
+/** The server disconnects a silent receiver. No flush position is reported. */
 function reply(source: Client, received: number): void {
   const message = Buffer.alloc(34);
   message[0] = messageTypes.reply;

@@ -35,31 +35,27 @@ import { factOf, isLogFile, isSettled, positionOf, question, type Said, timeline
 import { type SlotKeeper, slotKeeper, withDatabase } from './slots.ts';
 import { accessKeeper, verifierOf } from './users.ts';
 
-/** What is asked of one server, and told to it. */
 export interface PostgresServer extends Connection<ServerFact>, AccessKeeper, SlotKeeper, SuccessorKeeper {
-  /** Lets it copy nobody, and replay all that it has. Answers whether it has. From then on it confirms no write. */
+  /** Detaches a replica, so that it acknowledges no more writes. Returns whether it has replayed all its WAL. */
   turnAway(): Promise<boolean>;
-  /** How far a replica has got the writes of its primary. */
+  /** The LSN that a replica has received. */
   reached(): Promise<Position>;
-  /** How far clients find the writes at this server; at a primary, all that were confirmed by now. */
+  /** The LSN visible to clients. On a primary it covers every acknowledged write. */
   shows(): Promise<Position>;
-  /**
-   * Lets a replica lead that copies nobody and is still there, as the promotion of that number, and its writes be confirmed so.
-   * Answers whether it does.
-   */
+  /** Promotes a detached replica to `timeline` if it is still at `position`. Returns whether it is now primary. */
   lead(position: Position, timeline: number, confirming: Confirming): Promise<boolean>;
-  /** What keeps a replica that is there from copying this server, if anything: other writes, or missing ones. */
+  /** Why a replica at `position` cannot stream from this server: its WAL diverged, or the WAL it needs is gone. */
   lacksFor(position: Position): Promise<'diverged' | 'gone' | undefined>;
-  /** Lets it copy the member of that host, under its own name; with TLS alone, if so. Answers whether that is a change. */
+  /** Sets `primary_conninfo`, requiring TLS if `isSecured`. Returns whether it changed. */
   follow(host: string, name: string, isSecured: boolean): Promise<boolean>;
   /** Lets Quorate's role log in and replicate. */
   restoreAccount(): Promise<void>;
-  /** Changes who confirms its writes. Answers whether enough of these have all that was written before. */
+  /** Sets the synchronous standbys. Returns whether enough of them have flushed all earlier WAL. */
   confirmBy(confirming: Confirming): Promise<boolean>;
-  /** Its next start, which may be now, makes its data that of the primary. */
+  /** Marks the server to resync from the primary at its next start, and optionally restarts it. */
   beginAnew(how: 'rewind' | 'copy', isRestarted: boolean): Promise<void>;
   restart(): Promise<void>;
-  /** Gives it other settings, and where it leads, clients their password. */
+  /** Reloads the settings. On the primary, also sets the application password. */
   configure(text: string, password: string | undefined): Promise<void>;
 }
 
@@ -67,26 +63,26 @@ export type Connect = (ip: string, options: MemberOptions) => PostgresServer;
 
 const timelineName = (number: number): string => number.toString(16).toUpperCase().padStart(8, '0');
 
-/** So soon all processes of a server that are idle have read changed settings, in milliseconds. */
+/** Time for all idle server processes to pick up a reload. */
 const reloadMs = 200;
 
 const hasCheckpointerRead = `EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'checkpointer'
   AND wait_event IN ('CheckpointerMain', 'CheckpointWriteDelay'))`;
 
 /**
- * What of its files a server refuses, and would not start with. What only waits for a restart is called an error, too; that it does,
- * PostgreSQL notes while it reads the files. So this is asked for each line, and never before them.
+ * Settings in the files that would prevent a start. Those that only need a restart also show an error, and PostgreSQL
+ * sets `pending_restart` while it reads the files. So the subquery must run per row, never before the files are read.
  */
 const refusedSettings = `SELECT name, error FROM pg_file_settings AS asked WHERE error IS NOT NULL AND NOT coalesce(
   (SELECT pending_restart FROM pg_settings WHERE pg_settings.name = asked.name), false)`;
 
-/** On a replica that waits until others have read what it is to change, these end: a long report may take hours. */
+/** Terminates queries while they block WAL replay: a long report could take hours. */
 const endReaders = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
   WHERE backend_type = 'client backend' AND xact_start IS NOT NULL AND pid <> pg_backend_pid() AND EXISTS (
     SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
       AND (wait_event LIKE 'RecoveryConflict%' OR wait_event_type IN ('Lock', 'BufferPin')))`;
 
-/** How long something may take that a server does by itself at once, in milliseconds. */
+/** Timeout for operations that are normally immediate. */
 const soonMs = 3000;
 
 export const connectPostgres: Connect = (ip, options) => {
@@ -103,7 +99,7 @@ export const connectPostgres: Connect = (ip, options) => {
     return positionOf(found?.digits ?? '', found?.location ?? '0/0');
   }
 
-  /** Whether it becomes true soon. `help` is asked for until then. */
+  /** Polls the expression briefly, running `help` between polls. */
   async function awaitTrue(expression: string, help?: string): Promise<boolean> {
     for (
       const endMs = performance.now() + soonMs;
@@ -116,14 +112,14 @@ export const connectPostgres: Connect = (ip, options) => {
     return false;
   }
 
-  /** None of these can be part of a transaction. */
+  /** ALTER SYSTEM cannot run in a transaction. */
   async function set(settings: Record<string, string>): Promise<void> {
     for (const [name, value] of Object.entries(settings))
       await ask(`ALTER SYSTEM SET ${name} = ${escapeLiteral(value)}`);
     await ask('SELECT pg_reload_conf()');
   }
 
-  /** Each line of the text is one of the file: none of these characters is in any. */
+  /** Writes the lines verbatim: the delimiter and quote characters never occur in them. */
   const write = (file: string, text: string): string =>
     `COPY (SELECT line FROM unnest(string_to_array(${escapeLiteral(text)}, E'\\n')) AS line WHERE line <> '')
       TO ${escapeLiteral(file)} (FORMAT csv, DELIMITER E'\\x01', QUOTE E'\\x02')`;
@@ -133,24 +129,24 @@ export const connectPostgres: Connect = (ip, options) => {
     await ask('SELECT pg_reload_conf()');
   }
 
-  /** Answers whether writes are confirmed so, and no other way. */
+  /** Returns whether the new `synchronous_standby_names` is fully in effect. */
   async function tellConfirming(confirming: Confirming): Promise<boolean> {
     const text = formatConfirming(confirming);
     await set({ synchronous_standby_names: text });
     const list = confirming.names.map((name) => escapeLiteral(name)).join(', ') || 'NULL';
-    // Each connection to a replica has read it, so that none counts any more that is not to.
+    // Every WAL sender must have reloaded, so that a removed standby no longer counts.
     const isInForce = `current_setting('synchronous_standby_names') = ${escapeLiteral(text)} AND NOT EXISTS (
       SELECT FROM pg_stat_replication WHERE (sync_priority > 0) <> coalesce(application_name IN (${list}), false))`;
     if (!(await awaitTrue(isInForce))) return false;
-    // Commits wait only when the checkpointer has read it as well, which it does between two of its works.
+    // Commits only wait once the checkpointer has reloaded too, which it does between tasks.
     await sleep(reloadMs, undefined, { signal });
     return awaitTrue(hasCheckpointerRead);
   }
 
-  /** Whether a commit gets no answer. On a machine that is slow, or was frozen, nothing but a commit shows that. */
+  /** Whether commits block. On a slow or recently frozen machine, only a real commit proves it. */
   async function isCommitHeld(): Promise<boolean> {
     const commit = `SELECT pg_logical_emit_message(true, 'quorate', 'is this held?')`;
-    // It fails where all is well: it is ended as soon as it waits.
+    // Expected to fail: the backend is terminated as soon as it waits.
     void ask(commit).catch(() => undefined);
     return awaitTrue(`(SELECT count(pg_terminate_backend(pid)) > 0 FROM pg_stat_activity
       WHERE wait_event = 'SyncRep' AND query = ${escapeLiteral(commit)})`);
@@ -164,12 +160,12 @@ export const connectPostgres: Connect = (ip, options) => {
   const server: PostgresServer = {
     async look() {
       const said = factOf(await askOne<Said>(`(${question})`));
-      // Its server runs on when the volume is full. Only its WAL receiver fails, again and again.
+      // A replica keeps running on a full volume. Only its WAL receiver fails, repeatedly.
       if (!said.isPrimary)
         return said.follows && !said.isLinked && !(await hasRoom(ask, 2 * fileBytes))
           ? { ...said, lacksRoom: true }
           : said;
-      // Only one database can be asked at a time, so nobody is asked in vain.
+      // These take one query per database, so they run only during an upgrade.
       if (said.obstacles) return { ...said, obstacles: await obstaclesOf(ask) };
       return said.uncopied === undefined ? said : { ...said, uncopied: await uncopiedOf(ask) };
     },
@@ -178,7 +174,7 @@ export const connectPostgres: Connect = (ip, options) => {
       if (await askOne<boolean>(isSettled)) return true;
       await set({ primary_conninfo: '' });
       if (!(await awaitTrue(`current_setting('primary_conninfo') = ''`))) return false;
-      // Where it has paused, also the process has read this that lets others connect.
+      // Once replay has paused, the startup process, which starts WAL receivers, has reloaded too.
       await ask('SELECT pg_wal_replay_pause()');
       const hasPaused = await awaitTrue(`pg_get_wal_replay_pause_state() = 'paused'`, endReaders);
       await ask('SELECT pg_wal_replay_resume()');
@@ -194,7 +190,7 @@ export const connectPostgres: Connect = (ip, options) => {
 
     async lead(position, number, confirming) {
       await set({ synchronous_standby_names: formatConfirming(confirming) });
-      // It takes the number after the last one that it knows. These were given to others, who are lost.
+      // PostgreSQL picks the timeline after the last one it knows. Skip those assigned to lost primaries.
       const passed = Array.from({ length: Math.max(0, number - position.timeline - 1) }, (_, index) =>
         timelineName(position.timeline + 1 + index),
       );
@@ -208,7 +204,7 @@ export const connectPostgres: Connect = (ip, options) => {
     },
 
     async lacksFor({ timeline: number, bytes }) {
-      // The file that it needs next may not have been begun.
+      // The next segment that the replica needs may not exist yet.
       const [own] = await ask<{ digits: string; has: boolean }>(
         `SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) AS digits,
           min(substr(name, 9)) <= substr(pg_walfile_name('${locationOf(bytes)}'::pg_lsn + 1), 9) AS has
@@ -218,7 +214,7 @@ export const connectPostgres: Connect = (ip, options) => {
       if (number !== current) {
         const file = `${databaseFolder}/pg_wal/${timelineName(current)}.history`;
         const history = current === 1 ? '' : await askOne<string>(`pg_read_file(${escapeLiteral(file)})`);
-        // Each line: a timeline, and the location where the next one left it.
+        // Each line has a timeline and its switch point.
         const left = history
           .split('\n')
           .map((line) => line.split('\t'))
@@ -235,13 +231,13 @@ export const connectPostgres: Connect = (ip, options) => {
       ].join(' ');
       const present = await askOne<string>(`current_setting('primary_conninfo')`);
       if (present.replace(withDatabase, '') === conninfo) return false;
-      // Another primary has no slot for it yet.
+      // A new primary has no slot for this replica yet.
       await set({ primary_slot_name: '', primary_conninfo: conninfo });
       return true;
     },
 
     async restoreAccount() {
-      // The replicas may need the role before they can confirm anything.
+      // The replicas may need the role before they can acknowledge anything.
       if (!(await askOne<boolean>('pg_is_in_recovery()')))
         await ask(
           `SET synchronous_commit = local; ${restoreRole(escapeLiteral(verifierOf(options.password ?? '')))}`,
@@ -268,7 +264,7 @@ export const connectPostgres: Connect = (ip, options) => {
 
     async restart() {
       await ask(write(againFile, 'now'));
-      // It may end before it answers.
+      // The server may exit before it responds.
       await ask(
         `COPY (SELECT 1) TO PROGRAM 'kill -INT "$(head -n 1 ${databaseFolder}/postmaster.pid)"'`,
       ).catch((error: unknown) => {
@@ -281,7 +277,7 @@ export const connectPostgres: Connect = (ip, options) => {
       await ask(write(settingsFile, text));
       const [refused] = await ask<{ name: string | null; error: string }>(refusedSettings);
       if (refused) {
-        // With these it would not start again.
+        // Roll back: the server would not start with these settings.
         await ask(write(settingsFile, before));
         throw postgresError('POSTGRES_REFUSED', `${ip}: ${refused.name ?? 'settings'}: ${refused.error}`);
       }

@@ -6,31 +6,33 @@ import { postgresError } from '../errors.ts';
 import { clientPort } from '../pod/files.ts';
 import { driver } from './driver.ts';
 
-/** As the driver wants it. */
 export const tlsOptions = (tls: TrustedName | undefined) =>
   tls ? { ssl: { ca: tls.authority, servername: tls.name } } : {};
 
 /**
- * Whatever is set for all, for a role or for a database: what we ask can be found among the running queries, a commit waits until it is
- * confirmed, and errors are in the words that we know.
+ * Overrides server, role and database settings: our queries must show in pg_stat_activity, commits must be synchronous,
+ * and errors must be in English.
  */
 const ownSettings =
   '-c track_activities=on -c synchronous_commit=on -c lc_messages=C -c default_transaction_read_only=off';
 
-/** PostgreSQL's own code for an error, e.g. 42501. */
+/** The SQLSTATE, e.g. 42501. */
 const codeOf = (error: unknown): string =>
   /^[0-9A-Z]{5}$/.exec((error as { code?: string }).code ?? '')?.[0] ?? '';
 
-/** A wrong password, a role that may not log in, or one that is no superuser any more. */
+/** A wrong password, NOLOGIN, or a role that is no longer a superuser. */
 const isLoginRefused = (error: unknown): boolean => /^(28|42501)/.test(codeOf(error));
 
-/** Logs in with Quorate's role; as `postgres` where an earlier release has made the cluster, until that role is there. The signal ends it. */
+/**
+ * Logs in with Quorate's role. Falls back to `postgres`, since a cluster created by an earlier release may not have the
+ * role yet. The signal closes the connection.
+ */
 export async function openClient(config: ClientConfig, signal: AbortSignal): Promise<Client> {
   async function as(user: string): Promise<Client> {
     signal.throwIfAborted();
     const client = new (driver().Client)({ port: clientPort, ...config, user });
     const end = () => void client.end().catch(() => undefined);
-    // A lost connection ends what is asked on it, too.
+    // A lost connection also rejects its pending queries.
     client.on('error', () => undefined).once('end', () => signal.removeEventListener('abort', end));
     signal.addEventListener('abort', end);
     try {
@@ -53,21 +55,21 @@ export async function openClient(config: ClientConfig, signal: AbortSignal): Pro
 function errorOf(host: string, error: unknown, isLogin: boolean): QuorateError {
   const [code, { detail }] = [codeOf(error), error as { detail?: string }];
   const said = [host, messageOf(error), ...(detail ? [detail] : [])].join(': ');
-  // While members turn to TLS, pg_hba.conf refuses one who comes without.
+  // During a TLS migration, pg_hba.conf rejects plaintext connections.
   if (isLogin && isLoginRefused(error) && !said.includes('pg_hba.conf'))
     return postgresError('POSTGRES_LOGIN_REFUSED', said);
   if (code === '53300') return postgresError('POSTGRES_TOO_BUSY', said);
-  // These classes tell that it is starting or ending, or lacks resources.
+  // These classes mean that the server is starting, shutting down or short of resources.
   return postgresError(
     code === '' || /^(57|08|53)/.test(code) ? 'POSTGRES_UNREACHABLE' : 'POSTGRES_REFUSED',
     said,
   );
 }
 
-/** Runs SQL in a database, `postgres` unless told otherwise, and answers its rows. */
+/** Runs SQL and returns the rows. The default database is `postgres`. */
 export type Ask = <Row extends object>(text: string, database?: string) => Promise<Row[]>;
 
-/** Asks the server there. Each time by another connection: what a reload has changed, one that is there learns later. */
+/** Opens a new connection per query, because an existing session sees a reload late. */
 export const askPostgres =
   (host: string, { timeoutMs, signal, password, tls }: MemberOptions): Ask =>
   async <Row extends object>(text: string, database = 'postgres'): Promise<Row[]> => {

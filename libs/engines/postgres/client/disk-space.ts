@@ -5,7 +5,7 @@ import { escapeLiteral } from './driver.ts';
 
 const fullCode = 4;
 
-/** Whether so many bytes are free on the server's volume. SQL cannot tell. */
+/** Whether the server's volume has this many bytes free. SQL has no function for it. */
 export async function hasRoom(ask: Ask, bytes: number | string): Promise<boolean> {
   const check = `[ $(($(stat -f -c "%a * %S" ${dataFolder}))) -ge ${bytes} ] || exit ${fullCode}`;
   try {

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module';
 
 const require = createRequire(import.meta.url);
 
-/** The driver, loaded when it is first used: who has no PostgreSQL is spared its memory. */
+/** Loaded on first use, to save memory on installations without PostgreSQL. */
 export const driver = (): typeof import('pg') => require('pg');
 
 export const escapeLiteral = (text: string): string => driver().escapeLiteral(text);

@@ -4,7 +4,7 @@ import { postgresError } from '../errors.ts';
 import type { Ask } from './connection.ts';
 import { obstaclesOf } from './major-upgrade.ts';
 
-test('a server that cannot tell how much room it has is there all the same, and is not brought to another version', async () => {
+test('a failed disk space check blocks a major upgrade, but does not make the server unreachable', async () => {
   const without = (reason: string) => {
     const ask = async (text: string) => {
       if (text.startsWith('COPY')) throw postgresError('POSTGRES_REFUSED', reason);
@@ -12,6 +12,12 @@ test('a server that cannot tell how much room it has is there all the same, and 
     };
     return obstaclesOf(ask as Ask);
   };
-  assert.match(String(await without('exit code 4')), /^its volume has no room for 2560 MB of its log/);
-  assert.match(String(await without('exit code 127')), /^cannot see how much room its volume has: .*127/);
+  assert.match(
+    String(await without('exit code 4')),
+    /^the primary's volume has no space for the 2560 MB of WAL/,
+  );
+  assert.match(
+    String(await without('exit code 127')),
+    /^cannot check the free space on the primary's volume: .*127/,
+  );
 });

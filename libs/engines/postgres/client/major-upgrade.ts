@@ -14,18 +14,18 @@ import type { Ask } from './connection.ts';
 import { hasRoom } from './disk-space.ts';
 import { escapeLiteral } from './driver.ts';
 
-/** What is asked of a server, and told to it, when another one of another major version takes over from it. */
+/** Operations on the source and the target of a major upgrade. */
 
 export interface SuccessorKeeper {
-  /** Lets it confirm no write any more. Answers how far it has written its log by then; `undefined` where it still may. */
+  /** Fences the primary. Returns its flush LSN, or `undefined` if it may still acknowledge writes. */
   confirmNothing(): Promise<string | undefined>;
-  /** Whether its successor has all until there. */
+  /** Whether the upgrade target has confirmed this LSN. */
   hasPassedOn(location: string): Promise<boolean>;
-  /** Gets the rest at the successor. Answers whether it has all by then: else something was defined anew meanwhile. */
+  /** Runs the final sync on the target. Returns false if the schema has changed during the upgrade. */
   bringRest(): Promise<boolean>;
-  /** Lets the successor go its own way. */
+  /** Drops the target's subscriptions. */
   release(): Promise<void>;
-  /** Keeps nothing any more for a successor that is gone. With that, it would not start as it did before. */
+  /** Drops the publications and slots of an abandoned upgrade. They would prevent a start with the old settings. */
   forgetSuccessor(): Promise<void>;
 }
 
@@ -39,8 +39,8 @@ const databasesOf = async (ask: Ask): Promise<string[]> =>
   ).map(({ name }) => name);
 
 /**
- * While its data is copied, this server keeps its log, up to a limit: without room for that, it would run full. As soon as it keeps any for
- * that, it has begun.
+ * The primary retains WAL up to a limit during the copy, which must fit on its volume. Not checked once an upgrade slot
+ * exists: the upgrade has started by then.
  */
 async function fullnessOf(ask: Ask): Promise<string | undefined> {
   const most = `pg_size_bytes(substring(pg_read_file('${settingsFile}') FROM '${upgradeLine}: ([0-9]+MB)'))`;
@@ -51,15 +51,15 @@ async function fullnessOf(ask: Ask): Promise<string | undefined> {
   if (!lacking) return undefined;
   try {
     if (await hasRoom(ask, lacking.bytes)) return undefined;
-    return `its volume has no room for ${lacking.most} of its log, which it keeps meanwhile: set spec.storage.size higher, or delete data`;
+    return `the primary's volume has no space for the ${lacking.most} of WAL retained during the upgrade: increase spec.storage.size, or delete data`;
   } catch (error) {
-    // Its server is well all the same.
+    // The server itself is still healthy.
     if (!isPostgresError(error, 'POSTGRES_REFUSED')) throw error;
-    return `cannot see how much room its volume has: ${messageOf(error)}`;
+    return `cannot check the free space on the primary's volume: ${messageOf(error)}`;
   }
 }
 
-/** What keeps the data of this server from being brought to another major version. */
+/** What blocks a major upgrade of this server. */
 export async function obstaclesOf(ask: Ask): Promise<string[]> {
   const found: string[] = [];
   let filled = 0;
@@ -68,7 +68,8 @@ export async function obstaclesOf(ask: Ask): Promise<string[]> {
     if (said?.hasTables) filled += 1;
     found.push(...(said?.obstacles ?? []).sort().map((obstacle) => `database ${database}: ${obstacle}`));
   }
-  if (filled > mostDatabases) found.push(`${filled} databases have tables, and ${mostDatabases} at most may`);
+  if (filled > mostDatabases)
+    found.push(`${filled} databases have tables, and the limit is ${mostDatabases}`);
   const full = await fullnessOf(ask);
   return full === undefined ? found : [full, ...found];
 }
@@ -105,13 +106,13 @@ export const successorKeeper = (
   async forgetSuccessor() {
     for (const database of await databasesOf(ask))
       await ask(`DROP PUBLICATION IF EXISTS ${upgradeName}`, database);
-    // Those of the second kind are for tables that were being copied, and PostgreSQL names them itself.
+    // The second pattern matches table synchronization slots, which PostgreSQL names.
     await ask(`SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots
       WHERE starts_with(slot_name, '${upgradeName}') OR (slot_name ~ '^pg_[0-9]+_sync_[0-9]+_' AND NOT active)`);
   },
 
   async release() {
-    // Whoever is late with the rest finds nothing to do.
+    // Makes a late final sync a no-op.
     await ask(`COPY (SELECT 1) TO PROGRAM 'cd ${dataFolder} && { [ -e released ] || mv source released; }'`);
     for (const database of await databasesOf(ask)) {
       const found = await ask<{ name: string }>(
@@ -120,13 +121,13 @@ export const successorKeeper = (
         database,
       );
       for (const { name } of found) {
-        // The server that it is from may be gone.
+        // The publisher may be gone.
         await ask(`ALTER SUBSCRIPTION ${name} DISABLE`, database);
         await ask(`ALTER SUBSCRIPTION ${name} SET (slot_name = NONE)`, database);
         await ask(`DROP SUBSCRIPTION ${name}`, database);
       }
     }
-    // Until then it plans queries without knowing what is in its tables.
+    // The query planner has no statistics until this has run.
     await ask(`COPY (SELECT 1) TO PROGRAM 'vacuumdb --all --analyze-only >/dev/null 2>&1 &'`);
   },
 });

@@ -8,18 +8,19 @@ import { upgradeLine, upgradeName } from '../pod/major-upgrade.ts';
 import { type SlotSync, slotSyncQuestion } from '../slots.ts';
 import { keptDatabases, keptUsers } from './users.ts';
 
-/** What a server is asked in each pass, in one statement, and what its answer means. Pure. */
+/** The single status query of each reconcile, and its parsing. Pure. */
 
-/** For so long a writer waits until we look why, in seconds. */
+/** A commit that waits longer counts as blocked. */
 const patienceSeconds = 2;
 
 /**
- * For so long a replica may hear nothing of its primary. It asks an idle one after half of `wal_receiver_timeout`, which is 10 s in pods of
- * earlier releases, and the primary may stall for 2 s just then. In newer pods that timeout ends the link first.
+ * How long a replica may receive nothing from its primary. It pings an idle primary after half of
+ * `wal_receiver_timeout` (10 s in pods of earlier releases), and the primary may stall for 2 s just then. In newer pods
+ * that timeout closes the connection first.
  */
 const silentSeconds = 8;
 
-/** It copies nobody, and has replayed all that it has. */
+/** The replica is detached and has replayed all its WAL. */
 export const isSettled = `current_setting('primary_conninfo') = '' AND
   NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver') AND
   EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
@@ -27,7 +28,7 @@ export const isSettled = `current_setting('primary_conninfo') = '' AND
 
 export const isLogFile = `name ~ '^[0-9A-F]{24}$'`;
 
-/** Of the files of its log, since what the control file says may be long ago. */
+/** Read from the WAL file names, because the control file may be stale. */
 export const timeline = `(SELECT max(substr(name, 1, 8)) FROM pg_ls_waldir() WHERE ${isLogFile})`;
 
 export const question = `SELECT json_build_object(
@@ -108,7 +109,7 @@ export function factOf(answer: Said): ServerFact {
     ...(lacksAccount && { lacksAccount }),
     ...(isPrimary && slots && { slots }),
     ...(Object.values(slotSync).some(({ length }) => length > 0) && { slotSync }),
-    // What exactly, each database says itself.
+    // Placeholders: the client fills them in per database.
     ...(isPrimary && isGiving && { obstacles: [] }),
     ...(isPrimary && isGetting && { uncopied: 0 }),
   };

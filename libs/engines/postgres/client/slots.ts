@@ -6,11 +6,11 @@ import { escapeLiteral } from './driver.ts';
 export const withDatabase = ' dbname=postgres';
 
 export interface SlotKeeper {
-  /** Lets it have the physical slots of these members and no others. Logical consumers wait for them. */
+  /** Ensures exactly these physical member slots. Logical consumers wait for them. */
   keepMemberSlots(names: string[]): Promise<void>;
-  /** Lets a replica stream from this slot and copy the logical ones; with an empty name, neither. */
+  /** Makes a replica stream from this slot and sync logical slots. An empty name disables both. */
   streamFrom(slot: string): Promise<void>;
-  /** Drops slots of a replica that nothing advances, since they would keep WAL for ever. */
+  /** Drops a replica's stale slots, which would retain WAL forever. */
   dropSlots(names: string[]): Promise<void>;
 }
 

@@ -2,19 +2,16 @@ import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import type { AccessKeeper } from '../../../members/steps/users.ts';
 import { escapeIdentifier, escapeLiteral } from './driver.ts';
 
-/** Users and databases of PostgreSQL. */
-
-/** A setting of each that Quorate was told to keep. PostgreSQL itself does not know it. */
+/** A custom setting that marks the roles and databases managed by Quorate. */
 const keptSetting = 'quorate.kept';
 const isKept = `line LIKE '${keptSetting}=%'`;
 
-/** What the database was told last of each, as JSON. */
+/** The last applied version of each user, as JSON. */
 export const keptUsers = `(SELECT json_object_agg(rolname, split_part(line, '=', 2)) FROM pg_db_role_setting
   JOIN pg_roles ON oid = setrole, unnest(setconfig) AS line WHERE setdatabase = 0 AND ${isKept})`;
 export const keptDatabases = `(SELECT json_object_agg(datname, pg_get_userbyid(datdba)) FROM pg_db_role_setting
   JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS line WHERE setrole = 0 AND ${isKept})`;
 
-/** `run` runs a statement; `isTrue` says whether an expression is. */
 export const accessKeeper = (
   run: (statement: string) => Promise<unknown>,
   isTrue: (expression: string) => Promise<boolean>,
@@ -46,7 +43,7 @@ export const accessKeeper = (
   },
 });
 
-/** What PostgreSQL keeps of a password (RFC 5803). It may write into its log what it is told, so it is told no more. */
+/** The SCRAM verifier (RFC 5803). Statements may be logged, so the password itself is never sent. */
 export function verifierOf(password: string): string {
   const [rounds, salt] = [4096, randomBytes(16)];
   const salted = pbkdf2Sync(password.normalize('NFKC'), salt, rounds, 32, 'sha256');

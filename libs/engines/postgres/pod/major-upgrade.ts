@@ -1,23 +1,21 @@
 import { script } from '../../../members/scripts/load.ts';
 
 /**
- * How a server gets the data of one of another major version, which still takes writes: first the definitions, then all rows and each
- * change of them (PostgreSQL, "Logical Replication"), and at last what that leaves out. Texts for shells and servers. Pure.
+ * SQL and scripts for an online major upgrade: copy the schema, replicate the rows (PostgreSQL, "Logical Replication"),
+ * then sync what logical replication omits. Pure.
  */
 
-/** Publications, subscriptions and slots are called so, or begin so. */
+/** The name or prefix of the publications, subscriptions and slots. */
 export const upgradeName = 'quorate_upgrade';
 
 /**
- * In the settings of members whose data is to be brought to another major version: they look what is in the way. How much of their log
- * they may have to keep meanwhile follows.
+ * In the members' config while a major upgrade is pending. Enables the prechecks. Followed by the WAL retention limit.
  */
 export const upgradeLine = '# another major version is to come';
 
-/** A server that has this writes its log also for those who cannot read its files. */
 export const logicalLine = `wal_level = 'logical'`;
 
-/** So many databases can be followed at once: each takes a worker, and one more copies tables. */
+/** Each subscribed database takes a worker, and one more worker copies tables. */
 export const mostDatabases = 6;
 
 const isOwn = `nspname !~ '^pg_' AND nspname <> 'information_schema'
@@ -26,7 +24,7 @@ const tables = 'pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace';
 const isTable = `relkind = 'r' AND relpersistence = 'p' AND ${isOwn}`;
 const tableName = `format('%I.%I', nspname, relname)`;
 
-/** What a database has that is not brought along, with what to do about it; and whether it has tables. */
+/** What logical replication cannot migrate in a database, with the remedy, and whether the database has tables. */
 export const obstaclesIn = `SELECT EXISTS (SELECT FROM ${tables} WHERE ${isTable}) AS "hasTables", ARRAY(
   SELECT format('%s has no key: ALTER TABLE %1$s REPLICA IDENTITY FULL', ${tableName}) FROM ${tables}
     WHERE ${isTable} AND (relreplident = 'n' OR relreplident = 'd'

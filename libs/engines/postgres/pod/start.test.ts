@@ -19,7 +19,7 @@ import { begin, unpack } from './start.ts';
 const folder = mkdtempSync(join(tmpdir(), 'quorate-postgres-'));
 after(() => rmSync(folder, { recursive: true }));
 
-test('what was written is unpacked without a second copy, and as often as it takes', () => {
+test('archived WAL is unpacked without a second copy, and unpacking can be retried', () => {
   const [log, base] = [join(folder, 'backup/log'), join(folder, 'base')];
   for (const path of [log, join(base, 'pg_wal')]) mkdirSync(path, { recursive: true });
   writeFileSync(join(base, 'PG_VERSION'), '17\n');
@@ -35,12 +35,12 @@ test('what was written is unpacked without a second copy, and as often as it tak
   assert.match(readFileSync(join(restored, 'recovery.signal'), 'utf8'), /2026-12-24T10:01:00.000\+00/);
 });
 
-test('one that is cut off when it has just reached its moment goes no further, and is not brought there twice', () => {
+test('a member interrupted right after reaching its recovery target neither overshoots nor recovers twice', () => {
   const data = join(folder, 'data');
   mkdirSync(join(data, 'db/pg_wal'), { recursive: true });
   for (const name of ['other-passwords', 'db/recovery.signal'])
     writeFileSync(join(data, name), 'until then\n');
-  /** Starts the member. Its server ends at once; answers whether that was told of the moment. */
+  /** Starts the member, whose server exits immediately. Returns whether it started with the recovery target. */
   const start = (timeline: number) => {
     const script = `postgres() { [ ! -e db/recovery.signal ] || mv db/recovery.signal told; exit 9; }
       pg_controldata() { echo "Latest checkpoint's TimeLineID:       ${timeline}"; }

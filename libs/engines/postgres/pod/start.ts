@@ -1,6 +1,6 @@
 import { script } from '../../../members/scripts/load.ts';
 
-/** The scripts that start and restore a member. Any image of PostgreSQL can run them. */
+/** The start and restore scripts. They run in any PostgreSQL image. */
 
 export const asPostgres = script('libs/engines/postgres/pod/as-postgres.sh');
 export const begin = script('libs/engines/postgres/pod/start.sh');

@@ -5,51 +5,51 @@ import type { Disk, Process } from '../../../members/simulator/node.ts';
 import type { Confirming } from '../facts.ts';
 import { onlyTlsLine } from '../pod/files.ts';
 
-/** One server of PostgreSQL in a simulated world: what it has, and whom it hears. */
+/** The state of one simulated PostgreSQL server. */
 
-/** What a server keeps on its volume. */
+/** Persisted on the volume. */
 export interface Data {
-  /** The numbers of the writes that it has, in order. */
+  /** Write IDs, in order. */
   writes: number[];
   timeline: number;
-  /** Where it left each timeline before. */
+  /** The switch point of each earlier timeline. */
   left: Record<number, number>;
   isReplica: boolean;
-  /** The member that it copies. */
+  /** The upstream member. */
   follows: string | null;
-  /** It comes to that one with TLS alone. */
+  /** Replication requires TLS. */
   isSecured: boolean;
   confirming: Confirming;
   access: AccessFact;
-  /** Its next start gets the data of the primary. */
+  /** Resyncs from the primary at the next start. */
   isAnew: boolean;
-  /** It gets all writes of a primary whose files it cannot read. */
+  /** Is a logical subscriber in a major upgrade. */
   isGetting: boolean;
-  /** By which major version it was written. */
+  /** The major version of the data directory. */
   major: number;
 }
 
 export interface Server {
   process: Process;
   data: Data;
-  /** Of this run. */
+  /** Changes at each restart. */
   id: string;
-  /** It has yet to get the data of the primary. */
+  /** Has yet to clone the primary. */
   isWaiting: boolean;
   isLinked: boolean;
-  /** For how many ticks a write has waited. */
+  /** How long a commit has been blocked. */
   awaitedTicks: number;
-  /** `undefined` where nobody can tell. */
+  /** `undefined` if unknown. */
   tls: Hearing | undefined;
 }
 
-/** Whom a server hears. */
+/** Which connections a server accepts. */
 export interface Hearing {
   withTls: boolean;
   without: boolean;
 }
 
-/** As the process of this pod begins. */
+/** At process start. */
 export const hearingOf = ({ metadata, spec }: KubeObject & { spec?: { volumes?: object[] } }): Hearing => {
   const withTls = spec?.volumes?.some((volume) => 'secret' in volume) === true;
   return { withTls, without: !withTls || !isOnlyTls(metadata.annotations?.[configAnnotation] ?? '') };

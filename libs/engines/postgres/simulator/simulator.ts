@@ -10,30 +10,29 @@ import { upgradeLine } from '../pod/major-upgrade.ts';
 import { type Data, dataOf, hearingOf, isOnlyTls, type Server } from './server.ts';
 
 /**
- * PostgreSQL in small, for simulated worlds: who takes writes, who copies whom, and what becomes of writes. Clients write all the
- * time to every server that takes it, and know what was confirmed.
+ * Simulates PostgreSQL's roles, replication and commits. Clients write continuously to every server that accepts
+ * writes, and track which were acknowledged.
  */
 
 export interface PostgresLikeness extends FamiliarLikeness<PostgresSaid> {
   connect: Connect;
-  /** What keeps data from being brought to another major version. */
+  /** What blocks a major upgrade. */
   obstacles: string[];
-  /** Confirmed writes that a server lacks which confirms others. */
+  /** Acknowledged writes missing from a server that acknowledges new ones. */
   violations(): string[];
-  /** A server takes writes, and so many copy it. */
+  /** Whether there is a primary with this many streaming replicas. */
   isWhole(replicas: number): boolean;
-  /** Whether this is true of the server that takes writes. */
+  /** Tests the primary's users and databases. */
   hasAccess(is: (access: AccessFact) => boolean): boolean;
 }
 
 interface Surroundings {
-  /** What the volumes keep that are there to stay. */
+  /** The contents of the volumes that are not being deleted. */
   disks?(): Map<string, Disk>;
-  /** Whether clients come. */
+  /** Whether clients are writing. */
   isOpen?(): boolean;
-  /** The member that clients find as the primary. If absent, the one that leads. */
+  /** The member behind the primary Service. Defaults to the actual primary. */
   found?(): string | undefined;
-  /** The pod of a member. */
   podOf?(name: string): KubeObject | undefined;
 }
 
@@ -89,7 +88,7 @@ export function postgresLikeness({
       const isGone = !primary || !isUp(primary) || !isLeading(primary) || !isHeard;
       server.isLinked = !isGone && isBeginning(data.writes, primary.data.writes);
       if (!primary || !server.isLinked) continue;
-      // Now and then one of them is behind.
+      // Occasionally a replica lags.
       const behind = (given + process.name.length + all().indexOf(server)) % 3 === 0 ? 1 : 0;
       const { length } = primary.data.writes;
       copyAll(server, primary, Math.min(behind, length - data.writes.length));
@@ -121,11 +120,11 @@ export function postgresLikeness({
     const has = new Set(writes);
     const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.writes ?? []));
     const missing = [...confirmed].filter((number) => !has.has(number));
-    // What no volume has any more is nobody's fault, and not to be found again.
+    // A write that is on no surviving volume is unrecoverable, and not a violation.
     for (const number of missing) confirmed.delete(number);
     const lost = missing.filter((number) => kept.has(number));
     if (lost.length > 0)
-      violations.push(`${name} confirms writes without the confirmed ones ${lost.join(', ')}`);
+      violations.push(`${name} acknowledges writes but lacks the acknowledged writes ${lost.join(', ')}`);
   }
 
   const positionOf = ({ timeline, writes }: Data) => ({
@@ -163,7 +162,7 @@ export function postgresLikeness({
       const isReached = server && isUp(server) && !server.isWaiting && server.process.hiddenTicks === 0;
       if (!isReached) throw postgresError('POSTGRES_UNREACHABLE', ip);
       if (server.tls?.[tls ? 'withTls' : 'without'] === false)
-        throw postgresError('POSTGRES_REFUSED', `${ip}: ${tls ? 'it speaks no TLS' : 'no encryption'}`);
+        throw postgresError('POSTGRES_REFUSED', `${ip}: ${tls ? 'TLS is not enabled' : 'no encryption'}`);
       return server;
     }
     return {

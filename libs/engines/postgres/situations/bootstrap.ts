@@ -10,12 +10,12 @@ import type { Step } from '../../../reconciler/contract.ts';
 import { leaderAt } from '../steps/plan.ts';
 import { isLeading, type World } from '../topology.ts';
 
-/** How a cluster begins, and how members come. */
+/** Bootstrap, pod recreation and scale-out. */
 
-/** Only one begins with an empty database. All others get what it has. */
+/** Only one member starts with an empty database. The others clone it. */
 export const notBegun = notBegunWith<World>(() => 1);
 
-/** Whoever does not answer gets them later. Those that have a certificate turn to another mode of TLS with them. */
+/** Unresponsive members get the settings later. The same reload changes the TLS mode of members with a certificate. */
 export const settingsTaken: Situation<World> = {
   reason: configTaken.reason,
   decide(world) {
@@ -43,24 +43,24 @@ export const forming: Situation<World> = {
     const name = memberName(cluster.name, number);
     const first = servers.find((server) => server.number === number);
     if (!first?.pod) {
-      const why = 'the cluster begins with it';
+      const why = 'it bootstraps the cluster';
       const { binding } = world.facts;
       // An earlier pod may have left a binding Secret without the CA that this one needs.
       const steps = [
         ...(binding?.ok && binding.value?.state === 'outdated' ? mendUnformed(world) : []),
         ...createMember(world, number, 'first', why),
       ];
-      return { message: `${name} is started: ${why}`, steps };
+      return { message: `starting ${name}: ${why}`, steps };
     }
     if (!isLeading(first))
       return {
-        message: `waiting until ${name} takes writes`,
+        message: `waiting for ${name} to accept writes`,
         about: [name],
-        // It may be for want of other settings.
+        // It may need corrected settings to start.
         steps: [...mendUnformed(world), ...(settingsTaken.decide(world)?.steps ?? [])],
         requeueAfterMs: 500,
       };
-    const why = `${name} takes writes: the cluster has formed`;
+    const why = `${name} accepts writes: the cluster is bootstrapped`;
     const formed = { ...notes, formed: true, leader: leaderAt(first, 1) };
     return {
       message: why,
@@ -70,13 +70,13 @@ export const forming: Situation<World> = {
   },
 };
 
-/** Whoever has its data returns, with whatever it was. */
+/** A member that still has its PVC restarts in its previous role. */
 export const returning: Situation<World> = {
   reason: 'Returning',
   decide(world) {
     const missing = world.servers.filter(({ pod, claim }) => !pod && isKept(claim));
     if (missing.length === 0) return undefined;
-    const why = 'its claim keeps its data, so it returns';
+    const why = 'recreating the pod on its existing PVC';
     return {
       message: `${missing.length} members have no pod: ${why}`,
       steps: missing.flatMap(({ number }) => createMember(world, number, 'later', why)),
@@ -84,7 +84,7 @@ export const returning: Situation<World> = {
   },
 };
 
-/** All at once: each copies the primary by itself. */
+/** All at once: each replica clones the primary independently. */
 export const growing: Situation<World> = {
   reason: 'Growing',
   decide(world) {

@@ -6,9 +6,9 @@ import { takeClaim } from '../../../members/storage/pvc-retention.ts';
 import type { World } from '../topology.ts';
 import { majorOf, refused } from './upgrade.ts';
 
-/** After an upgrade to another major version, a person may go back to the data of before. */
+/** Manual rollback to the data from before a major upgrade. */
 
-/** The claims of before the upgrade, if that of the one who led is among them. */
+/** The pre-upgrade PVCs, provided that the old primary's is among them. */
 function claimsBefore({ facts, notes, cluster }: World) {
   const before = notes?.before;
   if (!before || !facts.claims.ok) return [];
@@ -26,20 +26,20 @@ const mayGoBack = (world: World): boolean =>
   majorOf(world.askedVersion) < majorOf(world.template.version) &&
   claimsBefore(world).length > 0;
 
-/** A person says that what was written since the upgrade may be given up. It is not even then: these volumes stay, too. */
+/** The user has agreed to abandon the writes since the upgrade. The PVCs that hold them are retained anyway. */
 export const goingBack: Situation<World> = {
   reason: 'GoingBack',
   decide(world) {
     const { notes, askedVersion, resource, pods, claims, former, cluster } = world;
     const before = notes?.before;
     if (!before || resource.backTo !== askedVersion || !mayGoBack(world)) return undefined;
-    const why = `it goes back to version ${before.version}, and to its data`;
+    const why = `rolling back to version ${before.version} and its data`;
     const present = [...pods, ...former.pods];
     const aside = claimsBefore(world).filter(({ ownerUid }) => ownerUid !== cluster.uid);
     const waits = { about: present.map(({ name }) => name), requeueAfterMs: 500 };
     if (present.length > 0)
       return {
-        message: `${why}: first its members end`,
+        message: `${why}: stopping the members first`,
         steps: present
           .filter(({ deleting }) => !deleting)
           .map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`)),
@@ -47,7 +47,7 @@ export const goingBack: Situation<World> = {
       };
     if (claims.length > 0 || aside.length > 0)
       return {
-        message: `${why}: volumes are changed`,
+        message: `${why}: swapping the PVCs`,
         steps: [
           ...claims.map((claim) =>
             keepClaim(claim, null, `it has the data of version ${notes.version}`, true),
@@ -61,7 +61,7 @@ export const goingBack: Situation<World> = {
       ...rest,
       version: before.version,
       leader: { ...before.leader, followers: {} },
-      // Its servers still keep their log for it.
+      // The old members still retain WAL for the upgrade target.
       successor: {
         number: memberNumber(cluster.name, last?.name ?? '') ?? 0,
         version: notes.version,
@@ -73,26 +73,26 @@ export const goingBack: Situation<World> = {
   },
 };
 
-/** What one major version has written no other can read. */
+/** A data directory can only be read by its own major version. */
 export const versionRefused: Situation<World> = {
   reason: 'VersionRefused',
   decide(world) {
     const { askedVersion, template, notes, cluster, rules } = world;
     const major = majorOf(template.version);
     if (majorOf(askedVersion) >= major) return undefined;
-    const stays = `set spec.version to a version of ${major}`;
+    const stays = `set spec.version to a ${major}.x version`;
     if (mayGoBack(world) && notes?.before) {
       const since = new Date(notes.before.atMs).toISOString();
       return refused(
-        `version ${askedVersion} has the data of ${since}, and nothing that was written since`,
-        `${stays}; or, to go back to that data: kubectl annotate ${rules.resource.plural} ${cluster.name} ${backToAnnotation}=${askedVersion}`,
-        'what was written is given up only when a person says so',
+        `the data of version ${askedVersion} is from ${since} and lacks all later writes`,
+        `${stays}; or, to roll back to that data: kubectl annotate ${rules.resource.plural} ${cluster.name} ${backToAnnotation}=${askedVersion}`,
+        'discarding writes requires manual confirmation',
       );
     }
     return refused(
-      `its data is of version ${major}, and ${askedVersion} cannot read it`,
+      `the data was written by version ${major}, and ${askedVersion} cannot read it`,
       stays,
-      'a member never begins with data that it cannot read',
+      'a member never starts on data that it cannot read',
     );
   },
 };

@@ -18,17 +18,17 @@ import {
 } from '../topology.ts';
 
 /**
- * Who leads. PostgreSQL elects nobody, so Quorate does, and cannot always reach who led before. It need not: a write is confirmed
- * when `copies` of the followers have it. Turn away so many of them that fewer are left, and the old primary never confirms a
- * write again, wherever it is; and among those that were turned away is one that has all that was ever confirmed.
+ * Failover. PostgreSQL has no election, so Quorate picks the primary, and need not reach the old one. A write is
+ * acknowledged once `copies` of the standbys have it. Detaching standbys until fewer than `copies` remain fences the
+ * old primary, and one of the detached standbys has every acknowledged write.
  */
 
-/** One that copies nobody, and has replayed all that it has. */
+/** A detached replica that has replayed all its WAL. */
 type Settled = Living & { said: { position: Position } };
 
 const isSettled = (server: Living): server is Settled => server.said.position !== null;
 
-/** Another one leads than is noted: somebody has put earlier notes back, or promoted it by hand. */
+/** The actual primary is not the recorded one: older state was restored, or a replica was promoted manually. */
 export const leaderOutdated: Situation<World> = {
   reason: 'PrimaryChanged',
   decide(world) {
@@ -38,7 +38,7 @@ export const leaderOutdated: Situation<World> = {
       .filter(isLeading)
       .find(({ name, pod }) => pod.role === roles.primary || primary?.said?.follows === name);
     if (!found) return undefined;
-    const why = `${found.name} leads, and not the one that is noted`;
+    const why = `${found.name} is primary, but the stored state names another member`;
     const steps = noteLeader(world, leaderAt(found, (notes.leader?.timeline ?? 0) + 1), why);
     return { message: why, steps, requeueAfterMs: 100 };
   },
@@ -49,7 +49,7 @@ const isPlanned = ({ primary, notes }: World): boolean =>
   isLeading(primary) ||
   (notes?.leader?.heir !== undefined && primary?.pod?.deleting === true && primary.pod.hasPreStop === true);
 
-/** The primary is lost, or hands over because it is to restart. */
+/** Failover from a lost primary, or switchover before a restart. */
 export const takingOver: Situation<World> = {
   reason: 'PrimaryLost',
   decide(world) {
@@ -57,28 +57,32 @@ export const takingOver: Situation<World> = {
     const leader = notes?.leader;
     if (!notes?.formed) return undefined;
     if (!leader)
-      return isLeading(primary) ? undefined : chosenByPerson(world, 'the notes do not say who leads');
+      return isLeading(primary) ? undefined : chosenByPerson(world, 'the stored state names no primary');
     const { name, heir, ...rest } = leader;
     const isHandingOver = isLeading(primary);
     if (isHandingOver && heir === undefined) return undefined;
     const heirs = heirsOf(replicas, leader);
     const hearing = replicas.find(({ said }) => said?.isLinked && said.follows === name);
-    // One that is to end lets no client in any more, and may write for minutes before it does.
+    // A terminating primary rejects clients, and its shutdown can take minutes.
     const isEnding = primary?.pod?.deleting === true && typeof heirs !== 'string';
     const alive = signOfLife(world, name);
     if (alive) return wait(alive, [name], 1000);
     if (hearing && !isHandingOver && !isEnding)
-      return wait(`${name} does not answer, but ${hearing.name} hears it`, [name], 250);
+      return wait(
+        `primary ${name} is unreachable, but ${hearing.name} still streams from it; not failing over`,
+        [name],
+        250,
+      );
 
     if (typeof heirs === 'string') {
       if (!isHandingOver) return withoutHeir(world, name, heirs);
-      const why = `${name} goes on leading: ${heirs}`;
+      const why = `switchover cancelled, ${name} stays primary: ${heirs}`;
       return { message: why, steps: noteLeader(world, { name, ...rest }, why), requeueAfterMs: 100 };
     }
-    const cause = isPlanned(world) ? 'is to restart' : 'is lost';
+    const cause = isPlanned(world) ? 'switchover' : 'failover';
     const attached = heirs.filter((server) => !isSettled(server));
     if (attached.length > 0) {
-      const why = `${name} ${cause}: nobody copies it any more, so that it confirms nothing`;
+      const why = `${cause}: detaching replicas to fence primary ${name}`;
       return {
         message: why,
         about: [name],
@@ -86,37 +90,37 @@ export const takingOver: Situation<World> = {
         requeueAfterMs: 100,
       };
     }
-    return promoted(world, heirs.filter(isSettled), `${name}, which ${cause}`);
+    return promoted(world, heirs.filter(isSettled), `${cause} from ${name}`);
   },
 };
 
-/** The same as planned, which no alert should take for a loss. */
+/** A planned switchover has its own reason, so that alerts do not mistake it for a failover. */
 export const handingOver: Situation<World> = {
   reason: 'Switchover',
   decide: (world) => (isPlanned(world) ? takingOver.decide(world) : undefined),
 };
 
-/** The one that has most has all that was confirmed. */
-function promoted(world: World, heirs: Settled[], before: string): Decided {
+/** The replica with the highest LSN has every acknowledged write. */
+function promoted(world: World, heirs: Settled[], cause: string): Decided {
   const isLeaving = ({ pod }: Settled) => Number(whyLeaving(world, pod) !== undefined);
   const leadOf = (a: Settled, b: Settled) => Number(isAhead(a.said.position, b.said.position));
   const [best, ...others] = heirs.toSorted(
     (a, b) => leadOf(b, a) - leadOf(a, b) || isLeaving(a) - isLeaving(b),
   );
-  if (!best) throw new Error('nobody can take over');
-  const why = `${best.name} takes over from ${before}: it has all that was confirmed`;
+  if (!best) throw new Error('no promotion candidate');
+  const why = `${cause}: promoting ${best.name}, which has every acknowledged write`;
   return {
     message: why,
     steps: [
-      // What was seen of them may be of a moment when one was just turning back.
-      ...others.map((server) => turnAway(server, `${server.name}: still copies nobody`)),
+      // A replica may have been reattaching just as it was observed.
+      ...others.map((server) => turnAway(server, `${server.name}: ensuring that it is still detached`)),
       ...begin(world, best, others, why),
     ],
     requeueAfterMs: 100,
   };
 }
 
-/** First clients find no other any more; then it is noted, and leads. Its writes wait until one of the others has them. */
+/** Unlabels the old primary, records the new one, then promotes it. Its commits wait for one of the other members. */
 function begin(world: World, server: Settled, others: Server[], why: string) {
   const { notes, template } = world;
   const { position } = server.said;
@@ -137,48 +141,48 @@ const wait = (message: string, about: string[], requeueAfterMs: number) => ({
   requeueAfterMs,
 });
 
-/** So many of those that confirmed its writes that no confirmed one is missing; or why there are not. */
+/** Enough synchronous standbys to cover every acknowledged write, or the reason why there are too few. */
 function heirsOf(replicas: Server[], { followers, copies }: Leader): Living[] | string {
-  if (copies === undefined) return 'no other has all its data';
+  if (copies === undefined) return "no replica has all the primary's data";
   const names = Object.keys(followers).sort();
   const heirs = replicas
     .filter(isLiving)
     .filter(({ name, said, pod }) => names.includes(name) && !said.isPrimary && !pod.deleting);
   if (heirs.length >= names.length - copies + 1) return heirs;
   const missing = names.filter((name) => !heirs.some((server) => server.name === name));
-  return `${missing.join(', ')} may have writes that no other has`;
+  return `${missing.join(', ')} may have writes that no other replica has`;
 }
 
-/** Then it is the one that has all the data itself. */
+/** Without a candidate, only the recorded primary has all the data. */
 function withoutHeir(world: World, name: string, obstacle: string): Decided {
   const { primary } = world;
   if (isLiving(primary)) {
-    const why = `${name} leads: it has its data, and ${obstacle}`;
+    const why = `promoting the recorded primary ${name}: it has its data, and ${obstacle}`;
     const steps = isSettled(primary) ? begin(world, primary, [], why) : [turnAway(primary, why)];
     return { message: why, steps, requeueAfterMs: 100 };
   }
   if (primary && hasReturned(primary)) {
-    const message = `waiting for ${name}, which is to lead: ${obstacle}`;
-    // It may never return: then a person can choose one of the others, if any is there.
+    const message = `waiting for primary ${name} to return: ${obstacle}`;
+    // It may never return, so the user can choose a responding replica.
     const chosen = world.replicas.some(isLiving) ? chosenByPerson(world, message) : { message };
     return { ...chosen, about: [name], requeueAfterMs: 1000 };
   }
-  return chosenByPerson(world, `${name} is gone with its data, and ${obstacle}`);
+  return chosenByPerson(world, `primary ${name} and its data are lost, and ${obstacle}`);
 }
 
-/** A label that only a person can have put there says who leads; where the notes were lost, it is that of before. */
+/** A manually set role label selects the primary. If the stored state was lost, the existing label does. */
 function chosenByPerson(world: World, evidence: string): Decided {
   const { servers, notes } = world;
   const [one, ...others] = servers.filter(isLiving).filter(({ pod }) => pod.role === roles.primary);
   if (one && others.length === 0 && one.claim?.uid !== notes?.leader?.claim) {
-    const why = `${one.name} is to lead: its label ${labels.role} says so`;
+    const why = `${one.name} is selected as primary by its label ${labels.role}`;
     const steps = noteLeader(world, leaderAt(one, (notes?.leader?.timeline ?? 0) + 1), why);
     return { message: why, steps, requeueAfterMs: 100 };
   }
   const blocked: Blocked = {
-    rule: 'a server that may lack confirmed writes leads only when a person says so',
+    rule: 'promoting a server that may lack acknowledged writes requires manual confirmation',
     evidence,
-    action: `look what each has (${namesOf(servers)}), and choose: kubectl label pod NAME ${labels.role}=${roles.primary} --overwrite`,
+    action: `compare the data of the members (${namesOf(servers)}), then choose one: kubectl label pod NAME ${labels.role}=${roles.primary} --overwrite`,
   };
   return { message: evidence, blocked, requeueAfterMs: 5000 };
 }

@@ -8,16 +8,16 @@ import { beginAnew, confirmationsFor, confirmBy, copiesSecured, follow, processO
 import { copying, isLeading, isLiving, namesOf, type World } from '../topology.ts';
 import { renewalIn } from './rolling-update.ts';
 
-/** Who copies the primary, and whose word its writes wait for. */
+/** Attaches replicas and maintains the synchronous standbys. */
 
-/** It led before, and another one does now: what nobody has confirmed to it is given up. */
+/** A former primary is rewound, which discards its unacknowledged writes. */
 export const deposed: Situation<World> = {
   reason: 'PrimaryDeposed',
   decide(world) {
     const { primary, replicas } = world;
     const server = replicas.filter(isLeading).find(({ pod }) => !isEnding(pod));
     if (!server || !isLeading(primary)) return undefined;
-    const why = `${server.name}: led before, and gets the data of ${primary.name}`;
+    const why = `${server.name}: rewinding the former primary to rejoin as a replica of ${primary.name}`;
     const renewal = renewalIn(world, server);
     const steps = [
       beginAnew(server, primary, renewal === undefined, why),
@@ -27,7 +27,7 @@ export const deposed: Situation<World> = {
   },
 };
 
-/** Before any replica is told to log in with it. The primary first: the others get the role from it. */
+/** Must run before a replica is configured with the role. The primary goes first: the role replicates from it. */
 export const accountMissing: Situation<World> = {
   reason: 'AccountRestored',
   decide({ primary, replicas }) {
@@ -36,7 +36,7 @@ export const accountMissing: Situation<World> = {
       ({ said, pod }) => said.lacksAccount && !pod.deleting,
     );
     if (lacking.length === 0) return undefined;
-    const why = `${namesOf(lacking)}: to let the role ${ownRole} log in and replicate`;
+    const why = `${namesOf(lacking)}: allowing the role ${ownRole} to log in and replicate`;
     const steps = lacking.map((server) => ({
       step: 'restoreAccount',
       subject: server.name,
@@ -58,7 +58,7 @@ export const joining: Situation<World> = {
       .filter(isLiving)
       .filter(({ said, pod }) => !said.isPrimary && !isAsAsked(said) && !pod.deleting);
     if (apart.length === 0) return undefined;
-    const why = `${namesOf(apart)}: to copy ${primary.name}`;
+    const why = `${namesOf(apart)}: configuring replication from ${primary.name}`;
     return {
       message: why,
       about: [primary.name],
@@ -69,8 +69,8 @@ export const joining: Situation<World> = {
 };
 
 /**
- * Whoever copies the primary confirms its writes, half of them at a time. Where fewer are left, writes go on without, but only when
- * somebody waits for one: a replica may be back in a moment.
+ * Every streaming replica is a synchronous standby, and a commit waits for half of them. With fewer left, the count is
+ * lowered, but only once a commit is blocked: a replica may be back in a moment.
  */
 export const confirming: Situation<World> = {
   reason: 'WritesConfirmed',
@@ -80,17 +80,17 @@ export const confirming: Situation<World> = {
     const names = copying(world).map(({ name }) => name);
     const { confirming: present, isAwaited } = primary.said;
     const count = confirmationsFor(template.members, names);
-    // One that was to be succeeded, and goes on alone, would keep its next client waiting.
+    // A lone primary that is still fenced after an aborted upgrade would block its next client.
     const isKept = !isDeepStrictEqual(present, nobodyEver) || notes.leader.copies !== undefined;
     if (isKept && count < present.count && names.length < present.count && !isAwaited) return undefined;
-    const who = names.length > 0 ? `${count} of ${names.join(', ')}` : 'nobody else';
-    const why = `writes to ${primary.name} wait for ${who}`;
+    const who = names.length > 0 ? `${count} of ${names.join(', ')}` : 'no replica';
+    const why = `synchronous replication: commits on ${primary.name} wait for ${who}`;
     const steps = confirmBy(world, primary, names, why);
     return steps.length === 0 ? undefined : { message: why, steps, requeueAfterMs: 300 };
   },
 };
 
-/** Whatever else is to be done waits until every member serves, and every replica has its data. */
+/** Later situations wait until every member is ready and every replica is streaming. */
 export const unready: Situation<World> = {
   reason: 'MembersNotReady',
   decide(world) {
@@ -105,7 +105,7 @@ export const unready: Situation<World> = {
     return {
       message: why,
       about: who,
-      // One may lack what its primary has no more, or have what that never had.
+      // A replica may need WAL that the primary has removed, or may have diverged.
       steps: isLeading(primary)
         ? stuck
             .filter(isLiving)

@@ -7,15 +7,15 @@ import type { Blocked } from '../../../reconciler/blocked.ts';
 import { handOver, restart, without } from '../steps/plan.ts';
 import { copying, isLeading, isLiving, type Server, type World } from '../topology.ts';
 
-/** Members are brought to another version or to a changed spec, one after another; and they leave. */
+/** Rolling updates and scale-in. */
 
 export const renewalIn = (world: World, { pod }: Pick<Server, 'pod'>): Renewal | undefined =>
   pod && renewalOf(world, pod);
 
-/** What only a restart brings to it, as it says itself. */
+/** Settings that the server reports as pending a restart. */
 const settingsFor = ({ said }: Server): string[] => said?.restartFor ?? [];
 
-/** The replicas first, one after another; then one of them takes over, and the old primary is a replica, too. */
+/** Replicas go first, one at a time. After a switchover, the old primary is updated as a replica. */
 export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
@@ -28,12 +28,12 @@ export const rolling: Situation<World> = {
     const because = renewal?.because ?? `${settingsFor(server).join(', ')} changed`;
     const heir = staying(world, copying(world)).at(-1) ?? copying(world).at(-1);
     if (server === primary && heir) {
-      const why = `${server.name} hands over, because ${because}`;
+      const why = `switchover from ${server.name}, because ${because}`;
       return { message: why, about: [server.name], steps: handOver(world, heir, why), requeueAfterMs: 50 };
     }
     const blocked = server === primary && renewal && lossBy(world, server.pod, renewal);
     if (blocked) return heldBack(world, server, blocked);
-    const why = `${server.name}: updated, because ${because}`;
+    const why = `${server.name}: updating, because ${because}`;
     const step = renewal ? renew(world, server.pod, renewal, why) : restart(server, why);
     return {
       message: why,
@@ -44,7 +44,7 @@ export const rolling: Situation<World> = {
 };
 
 function heldBack({ template }: World, { name }: Server, blocked: Blocked): Decided {
-  const action = `set spec.members to ${template.members + 1}: a new member gets its data and takes over. When all is well, set it back`;
+  const action = `set spec.members to ${template.members + 1}: a new member clones the primary and is promoted. Set it back once the cluster is healthy`;
   return {
     message: blocked.evidence,
     about: [name],
@@ -78,17 +78,20 @@ export const leaving: Situation<World> = {
   },
 };
 
-/** Replicas would not start with them until they have read all that their primary wrote with more, and it waits for them. */
+/**
+ * A replica cannot start with lower limits until it has replayed all WAL written with the higher ones, and the primary
+ * waits for its replicas.
+ */
 export const limitsKept: Situation<World> = {
   reason: 'SettingsRefused',
   decide({ keptLimits }) {
     if (keptLimits.length === 0) return undefined;
-    const evidence = `members run with ${keptLimits.join(', ')}, and spec.config asks for less`;
+    const evidence = `members run with ${keptLimits.join(', ')}, and spec.config sets a lower value`;
     const blocked: Blocked = {
-      rule: 'a replica never begins with less than its primary has',
+      rule: 'a replica never starts with lower limits than its primary',
       evidence,
       action:
-        'set it back; or set spec.members to 1, wait until one is left, change it, and set spec.members back',
+        'revert the setting; or set spec.members to 1, wait for the scale-in, change the setting, and restore spec.members',
     };
     return { message: evidence, blocked, requeueAfterMs: 10_000 };
   },

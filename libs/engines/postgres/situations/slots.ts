@@ -20,7 +20,7 @@ const stepOn = (server: Living, step: string, why: string, args: object): Step =
   independent: true,
 });
 
-/** Beside whatever else is decided, since a replica whose slot is gone cannot stream. */
+/** Added to any other decision, because a replica whose slot is gone cannot stream. */
 export function withSlots(world: World, decided: Decided): Decided {
   const { steps = [], requeueAfterMs = 1000 } = decided;
   const more = steps.some(({ disruptive }) => disruptive) ? [] : slotSteps(world);
@@ -35,7 +35,7 @@ function slotSteps(world: World): Step[] {
   const syncing = own.length > 0 ? copying(world) : [];
   const names = syncing.map(({ number }) => memberSlotName(number)).sort();
   const isKept = isDeepStrictEqual(physical, names) && isDeepStrictEqual(awaited, names);
-  const ofPrimary = `keeps physical slots for ${names.length} replicas, which copy its logical slots`;
+  const ofPrimary = `ensuring physical slots for the ${names.length} replicas that sync its logical slots`;
   return [
     ...(isKept ? [] : [stepOn(primary, 'keepMemberSlots', ofPrimary, { names })]),
     ...world.replicas
@@ -49,7 +49,7 @@ function replicaSteps(replica: Living, isSyncing: boolean, ofPrimary: string[]):
   const { own, synced, physical, streamsFrom } = syncOf(replica);
   const slot = isSyncing ? memberSlotName(replica.number) : '';
   if (streamsFrom !== slot) {
-    const why = isSyncing ? 'copies the logical slots of the primary' : 'streams without a slot';
+    const why = isSyncing ? 'syncing logical slots from the primary' : 'streaming without a slot';
     return [stepOn(replica, 'streamFrom', why, { slot })];
   }
   const names = [
@@ -58,7 +58,7 @@ function replicaSteps(replica: Living, isSyncing: boolean, ofPrimary: string[]):
     ...(isSyncing ? [] : synced.filter((name) => !ofPrimary.includes(name))),
   ];
   return names.length > 0
-    ? [stepOn(replica, 'dropSlots', `drops the stale slots ${names.join(', ')}`, { names })]
+    ? [stepOn(replica, 'dropSlots', `dropping the stale slots ${names.join(', ')}`, { names })]
     : [];
 }
 
@@ -82,8 +82,8 @@ export function slotsSurvive(world: World): Condition[] {
     ];
   const areMarked = alone.every((slot) => primary.said?.slotSync?.own.includes(slot));
   const advice = areMarked
-    ? 'Replicas keep a copy as soon as its consumer has caught up'
+    ? 'Replicas sync a slot once its consumer has caught up'
     : 'With PostgreSQL 17 or later, create them with failover => true';
-  const message = `${primary.name} alone has the logical replication slots ${alone.join(', ')}. A failover, a drain and a rolling update lose them, and their consumers must start again. ${advice}`;
+  const message = `only ${primary.name} has the logical replication slots ${alone.join(', ')}. A failover, drain or rolling update loses them, and their consumers must start over. ${advice}`;
   return [{ type, status: 'False', reason: 'LogicalSlots', message }];
 }

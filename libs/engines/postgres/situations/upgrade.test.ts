@@ -16,13 +16,13 @@ const claimsOf = ({ node }: Story) => node.kube.kept(resourceTypes.claim).map(({
 
 async function untilSuccessorIsMade({ pods, node, pass }: Story): Promise<void> {
   for (let count = 0; pods().length < 3; count++) {
-    assert.ok(count < 100, 'no successor is made');
+    assert.ok(count < 100, 'no upgrade target is created');
     node.tick();
     await pass();
   }
 }
 
-test('another major version gets all data, and the volumes of before stay until a person goes back to them', async () => {
+test('a major upgrade copies all data and retains the old PVCs for a manual rollback', async () => {
   const story = await storyOf(before);
   const old = claimsOf(story).map(({ uid }) => uid);
   story.edit(after);
@@ -39,7 +39,7 @@ test('another major version gets all data, and the volumes of before stay until 
   await story.untilWell('VersionRefused');
   const { blocked } = await story.pass();
   assert.match(blocked?.action ?? '', /kubectl -n default annotate .*quorate.io\/back-to=15.18/);
-  assert.deepEqual(imagesOf(story), ['17.12', '17.12'], 'nobody has said that it may');
+  assert.deepEqual(imagesOf(story), ['17.12', '17.12'], 'the rollback is not confirmed');
   story.edit(before, { [backToAnnotation]: '15.18' });
   await story.untilWell();
   assert.deepEqual(imagesOf(story), ['15.18', '15.18']);
@@ -50,7 +50,7 @@ test('another major version gets all data, and the volumes of before stay until 
   );
 });
 
-test('an upgrade that is given up while it copies leaves the cluster as it was', async () => {
+test('an upgrade cancelled during the copy leaves the cluster unchanged', async () => {
   const story = await storyOf(before);
   const old = claimsOf(story).map(({ uid }) => uid);
   story.edit(after);
@@ -64,7 +64,7 @@ test('an upgrade that is given up while it copies leaves the cluster as it was',
   assert.deepEqual(story.likeness.violations(), []);
 });
 
-test('a version that there is no image for can be corrected, also within its major version', async () => {
+test('a version without an image can be corrected, also within its major version', async () => {
   const story = await storyOf(before);
   story.node.weather.missingImages.add('docker.io/library/postgres:17.99');
   story.edit({ ...before, version: '17.99' });
@@ -75,7 +75,7 @@ test('a version that there is no image for can be corrected, also within its maj
   assert.deepEqual(story.likeness.violations(), []);
 });
 
-test('a successor whose pod is lost keeps what it has copied, also when a later patch version is asked for', async () => {
+test('an upgrade target keeps its copied data when its pod is lost, even with a later patch version in the spec', async () => {
   const story = await storyOf(before);
   story.edit(after);
   await untilSuccessorIsMade(story);
@@ -88,7 +88,7 @@ test('a successor whose pod is lost keeps what it has copied, also when a later 
   assert.equal(claimsOf(story).filter((claim) => claim.uid === uid).length, 1);
 });
 
-test('nobody is told anything for an upgrade that cannot begin, and nobody restarts again for obstacles that come and go', async () => {
+test('a blocked upgrade changes no settings, and intermittent blockers cause no further restarts', async () => {
   const story = await storyOf(before);
   const { likeness, node, pass, pods } = story;
   const having = (line: string) =>
@@ -107,7 +107,7 @@ test('nobody is told anything for an upgrade that cannot begin, and nobody resta
 
   likeness.obstacles.pop();
   for (let count = 0; having(logicalLine) === 0; count++) {
-    assert.ok(count < 20, 'it does not begin');
+    assert.ok(count < 20, 'the upgrade does not start');
     await passes(1);
   }
   likeness.obstacles.push('no room');
@@ -115,9 +115,9 @@ test('nobody is told anything for an upgrade that cannot begin, and nobody resta
   assert.equal((await pass()).blocked?.evidence, 'no room');
   assert.equal(having(logicalLine), 2);
   const limit = 'max_slot_wal_keep_size';
-  assert.equal(having(limit), 0, 'it counts for the slots of others, too');
+  assert.equal(having(limit), 0, 'the limit also applies to other slots');
 
   likeness.obstacles.pop();
   await untilSuccessorIsMade(story);
-  assert.equal(having(limit), 2, 'without it, a primary could run full');
+  assert.equal(having(limit), 2, "without the limit, the primary's volume could fill up");
 });

@@ -21,27 +21,28 @@ import { leaderAt, processOf } from '../steps/plan.ts';
 import { isLeading, isLiving, type World } from '../topology.ts';
 
 /**
- * Another major version cannot read the data. So a new member of that version gets all of it from the primary, while clients go on
- * writing there. When it has all, the primary confirms nothing any more, the new one gets the rest, and leads. The volumes of before
- * stay until a person deletes them.
+ * Major upgrade by logical replication. A member on the new version (the target) copies all data while the primary
+ * still accepts writes. Then the primary is fenced, and the target runs a final sync and becomes primary. The old PVCs
+ * are retained until the user deletes them.
  */
 
-/** So long nobody's writes are confirmed at most while a successor takes over, in milliseconds. */
+/** The longest time that writes are blocked during the switchover. */
 const takingMs = 60_000;
 
-/** If that was not enough, clients are served for so long before the next try, in milliseconds. */
+/** Backoff after a switchover has timed out. */
 const pauseMs = 10 * 60_000;
 
 export const majorOf = (version: string): number => partsOf(version).major;
 
-/** Settings for the members of before, so that their data can be brought elsewhere. */
+/** Config lines that prepare the old members for logical replication. */
 export function givingLines(
   { notes, pods, askedVersion, template, primary }: Omit<World, 'keptLimits'>,
   sizes: readonly string[],
 ): string[] {
   if (!notes?.formed || (!notes.successor && majorOf(askedVersion) <= majorOf(template.version))) return [];
   const most = longestWait(sizes);
-  // This takes a restart, which nobody needs who cannot be upgraded. To take it back takes another one, and obstacles come and go.
+  // Setting `wal_level` takes a restart, so skip it while the upgrade is blocked. Once set, keep it: reverting takes
+  // another restart, and blockers can be intermittent.
   const isLogical =
     notes.successor !== undefined ||
     pods.some(({ config }) => config?.includes(logicalLine)) ||
@@ -49,31 +50,31 @@ export function givingLines(
   return [
     `${upgradeLine}: ${most}`,
     ...(isLogical ? [logicalLine] : []),
-    // It counts for everybody who follows the log, so it is there only as long as the successor needs it.
+    // The limit applies to all slots, so it is set only while there is a target.
     ...(notes.successor ? [`max_slot_wal_keep_size = '${most}'`] : []),
   ];
 }
 
 const withoutSuccessor = ({ notes }: World) => {
-  if (!notes) throw new Error('there are no notes');
+  if (!notes) throw new Error('there is no stored state');
   const { successor: _successor, ...rest } = notes;
   return rest;
 };
 
-/** It leads, and still listens to the server of before: until that is over, no client may come. */
+/** The new primary is still subscribed to the old one. Clients must not connect until that ends. */
 export const released: Situation<World> = {
   reason: 'Upgrading',
   decide({ primary }) {
     if (!isLeading(primary) || primary.said.uncopied === undefined) return undefined;
     if (primary.said.uncopied > 0)
-      return { message: `${primary.name} leads, and lacks tables`, requeueAfterMs: 1000 };
-    const why = `${primary.name}: leads, and listens to nobody any more`;
+      return { message: `${primary.name} is primary, but has not copied all tables`, requeueAfterMs: 1000 };
+    const why = `${primary.name} is primary; dropping the upgrade subscription`;
     const step = { step: 'release', subject: primary.name, why, args: processOf(primary) };
     return { message: why, steps: [step], requeueAfterMs: 50 };
   },
 };
 
-/** The primary confirms nothing any more, and its successor gets the rest. */
+/** Fences the primary, runs the final sync and switches over. */
 export const succeeding: Situation<World> = {
   reason: 'Upgrading',
   decide(world) {
@@ -84,13 +85,13 @@ export const succeeding: Situation<World> = {
     const isAsked = majorOf(askedVersion) === majorOf(noted.version);
     if (isLate || !isAsked || !isLeading(primary) || !isLiving(successor) || successor.said.uncopied !== 0) {
       const { takingAtMs: _takingAtMs, ...waits } = noted;
-      const why = `${notes.leader.name} goes on leading: its successor cannot take over now`;
-      // Who has slept meanwhile, and still wants to let it lead, finds that the notes have changed.
+      const why = `${notes.leader.name} stays primary: cannot switch over to the upgrade target now`;
+      // A stalled reconcile that still tries to promote the target fails on the changed state.
       const successor = { ...waits, ...(isLate && { triedAtMs: nowMs }) };
       const steps = [recordNotes(world, { ...notes, successor }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
     }
-    const why = `${successor.name} takes over from ${primary.name} with version ${noted.version}`;
+    const why = `switchover from ${primary.name} to ${successor.name} on version ${noted.version}`;
     const args: BringRest = { ...processOf(successor), primary: processOf(primary) };
     const { name, claim, timeline = 1 } = notes.leader;
     const { upgradingFrom: _from, ...rest } = withoutSuccessor(world);
@@ -110,7 +111,7 @@ export const succeeding: Situation<World> = {
       steps: [
         { step: 'bringRest', subject: successor.name, why, args, disruptive: true },
         recordNotes(world, after, why),
-        // Until that is noted, the successor finds the old primary by this.
+        // Until the switchover is recorded, the target finds the old primary through this label.
         ...takeRole(world, roles.primary),
         { step: 'release', subject: successor.name, why, args: processOf(successor) },
         ...giveRole(roles.primary, successor.pod),
@@ -120,12 +121,12 @@ export const succeeding: Situation<World> = {
   },
 };
 
-/** Members that have the data of before: they end, and their volumes are put aside. */
+/** Stops the old version's members and retains their PVCs. */
 export const formerLeaving: Situation<World> = {
   reason: 'Upgrading',
   decide({ former, notes, primary }) {
     const { pods, claims } = former;
-    // Until another one leads for good, theirs is the only whole copy.
+    // They hold the only complete copy until the switchover is final.
     if (!isLeading(primary) || primary.said.uncopied !== undefined) return undefined;
     const why = `it has the data of version ${notes?.before?.version}`;
     const steps =
@@ -134,7 +135,7 @@ export const formerLeaving: Situation<World> = {
         : claims.filter(({ deleting }) => !deleting).map((claim) => keepClaim(claim, null, why, true));
     if (steps.length === 0) return undefined;
     return {
-      message: `members of before the upgrade end, and their volumes stay`,
+      message: "stopping the old version's members and retaining their PVCs",
       steps,
       requeueAfterMs: 300,
     };
@@ -142,8 +143,8 @@ export const formerLeaving: Situation<World> = {
 };
 
 /**
- * It gets to the very version later, as every member does. But for its own there may be no image: then it begins with the one that is
- * asked for by now, and keeps what it has copied.
+ * A changed patch version normally reaches the target in a later rolling update. If its image cannot be pulled, it
+ * restarts on the currently requested version and keeps the copied data.
  */
 function withOtherImage(world: World): Decided | undefined {
   const { notes, askedVersion, successor } = world;
@@ -151,7 +152,7 @@ function withOtherImage(world: World): Decided | undefined {
   if (!notes?.successor || pod?.hindrance?.reason !== 'ImagePull') return undefined;
   const { version } = notes.successor;
   if (askedVersion === version) return undefined;
-  const why = `${pod.name} has no image of version ${version}, and gets ${askedVersion}`;
+  const why = `${pod.name} cannot pull the image of version ${version}; using ${askedVersion}`;
   const steps = [
     ...(pod.deleting ? [] : [deletePod(pod, why)]),
     recordNotes(world, { ...notes, successor: { ...notes.successor, version: askedVersion } }, why),
@@ -159,7 +160,7 @@ function withOtherImage(world: World): Decided | undefined {
   return { message: why, about: [pod.name], steps, requeueAfterMs: 300 };
 }
 
-/** Another version is asked for, or another server leads, who knows nothing of it. */
+/** The requested major version has changed, or there is a new primary that does not know the target. */
 export const successorOutdated: Situation<World> = {
   reason: 'Upgrading',
   decide(world) {
@@ -168,7 +169,7 @@ export const successorOutdated: Situation<World> = {
     if (!noted || !notes) return undefined;
     const isAsked = majorOf(askedVersion) === majorOf(noted.version);
     if (isAsked && notes.leader?.claim === noted.of) return withOtherImage(world);
-    const why = isAsked ? 'another server leads by now' : `version ${askedVersion} is asked for`;
+    const why = isAsked ? 'the primary has changed' : `spec.version is now ${askedVersion}`;
     const { pod, claim } = successor ?? {};
     const steps = [
       ...(pod && !pod.deleting ? deletions({ type: 'pod', objects: [pod] }, why) : []),
@@ -181,15 +182,19 @@ export const successorOutdated: Situation<World> = {
           ]),
     ];
     const name = memberName(world.cluster.name, noted.number);
-    return { message: `${name} is given up: ${why}`, about: [name], steps, requeueAfterMs: 300 };
+    return {
+      message: `discarding upgrade target ${name}: ${why}`,
+      about: [name],
+      steps,
+      requeueAfterMs: 300,
+    };
   },
 };
 
-/** It stays as it is until a person does something. */
 export const refused = (
   evidence: string,
   action: string,
-  rule = 'an upgrade brings all data along, or does not begin',
+  rule = 'a major upgrade starts only if it can migrate all data',
 ) => {
   const blocked: Blocked = { rule, evidence, action };
   return { message: evidence, blocked, requeueAfterMs: 10_000 };
@@ -202,20 +207,20 @@ export const upgrading: Situation<World> = {
     if (majorOf(askedVersion) <= majorOf(template.version) || !notes?.leader) return undefined;
     if (!isLeading(primary)) return undefined;
     if (!template.claim)
-      return refused('its members have no volumes', 'set spec.version back, and restore a backup');
+      return refused('the members have no PVCs', 'revert spec.version, and restore a backup');
     if (template.backup?.continuous)
       return refused(
-        'with backup.continuous, its log is kept, and no other major version can go on with that',
-        'take backup.continuous away; when the upgrade is done, put it back with another place in backup.to',
+        'backup.continuous archives WAL, and another major version cannot continue that archive',
+        'remove backup.continuous; after the upgrade, enable it again with a new destination in backup.to',
       );
     const { obstacles } = primary.said;
     if (obstacles?.length)
-      return refused(obstacles.slice(0, 5).join('; '), 'do what is said of each; or set spec.version back');
+      return refused(obstacles.slice(0, 5).join('; '), 'fix each listed problem, or revert spec.version');
     if (!notes.successor) {
       const waits = { about: [primary.name], requeueAfterMs: 500 };
-      if (!obstacles) return { message: `${primary.name} looks what is in the way`, ...waits };
+      if (!obstacles) return { message: `running the upgrade prechecks on ${primary.name}`, ...waits };
       const number = highestNumber(world) + 1;
-      const why = `${memberName(world.cluster.name, number)} is to get all data, and to lead with version ${askedVersion}`;
+      const why = `${memberName(world.cluster.name, number)} will copy all data and become primary on version ${askedVersion}`;
       const noted = { number, version: askedVersion, of: notes.leader.claim };
       const steps = [recordNotes(world, { ...notes, lastNumber: number, successor: noted }, why)];
       return { message: why, steps, requeueAfterMs: 100 };
@@ -235,7 +240,7 @@ export const upgrading: Situation<World> = {
         claims,
         template: { ...template, version, ...(config && { config: { ...config, text } }) },
       };
-      const why = `gets all data, to lead with version ${version}`;
+      const why = `creating the upgrade target on version ${version}`;
       return {
         message: `${name}: ${why}`,
         steps: createMember(as, number, 'successor', why),
@@ -247,23 +252,23 @@ export const upgrading: Situation<World> = {
     if (!isLiving(successor) || said?.uncopied === undefined) {
       if (pod.hindrance?.reason !== 'ContainerFailing')
         return {
-          message: `${name} gets what is defined in the databases${pod.trouble ? ` (${pod.trouble})` : ''}`,
+          message: `${name} is copying the schema${pod.trouble ? ` (${pod.trouble})` : ''}`,
           ...waits,
         };
       return refused(
-        `${name} does not get the data: ${pod.hindrance.words}`,
-        `kubectl logs ${name} says more; or set spec.version back`,
+        `${name} cannot copy the data: ${pod.hindrance.words}`,
+        `see kubectl logs ${name}, or revert spec.version`,
       );
     }
-    if (said.uncopied > 0) return { message: `${name} has yet to copy ${said.uncopied} tables`, ...waits };
+    if (said.uncopied > 0) return { message: `${name} has ${said.uncopied} tables left to copy`, ...waits };
     const againMs = (notes.successor.triedAtMs ?? 0) + pauseMs - world.nowMs;
     if (againMs > 0)
       return {
-        message: `${name} did not take over within ${takingMs / 1000} s, and tries it again in ${Math.ceil(againMs / 60_000)} min`,
+        message: `switchover to ${name} timed out after ${takingMs / 1000} s; retrying in ${Math.ceil(againMs / 60_000)} min`,
         ...waits,
         requeueAfterMs: againMs,
       };
-    const why = `${name} has all tables: it is to take over`;
+    const why = `${name} has copied all tables; starting the switchover`;
     const taking = { ...notes, successor: { ...notes.successor, takingAtMs: world.nowMs } };
     return {
       message: why,

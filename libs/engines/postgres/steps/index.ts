@@ -7,9 +7,9 @@ import type { ActContext, StepAction, StepOutcome } from '../../../reconciler/co
 import type { Connect, PostgresServer } from '../client/client.ts';
 import { type Confirming, locationOf, nobodyEver, type Position, type ServerFact } from '../facts.ts';
 
-/** Steps on the servers themselves. Each looks at them again before it does anything. */
+/** Steps that act on the servers. Each rechecks its preconditions first. */
 
-/** The process that was seen, and where. */
+/** Identifies the observed server process. */
 export interface Process {
   name: string;
   ip: string;
@@ -18,49 +18,48 @@ export interface Process {
 
 export interface Follow extends Process {
   primary: Process & { host: string };
-  /** It comes to it with TLS alone. */
+  /** Replication requires TLS. */
   isSecured: boolean;
 }
 
 export interface BeginAnew extends Process {
   primary: Process;
-  /** Now. Else it is about to be restarted anyway. */
+  /** Restart now. False if a restart is about to happen anyway. */
   isRestarted: boolean;
 }
 
 export interface Lead extends Process {
-  /** How far it had the writes of all when it was chosen. */
+  /** The candidate's LSN when it was chosen. */
   position: Position;
-  /** How many promotions there are with this one. No two are ever counted alike. */
+  /** The new timeline. No two promotions share one. */
   timeline: number;
   confirming: Confirming;
 }
 
 export interface Confirm extends Process {
   confirming: Confirming;
-  /** How it was before: who is late with this must not undo what was decided since. */
+  /** The observed value, so that a delayed step cannot undo a newer decision. */
   seen: Confirming;
 }
 
 export interface BringRest extends Process {
-  /** The one that it succeeds. */
+  /** The upgrade source. */
   primary: Process;
 }
 
 const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
 const done: StepOutcome = { outcome: 'done' };
 
-/** How long a server may take to answer, in milliseconds. */
 const timeoutMs = 5000;
 
-/** How long the definitions of all databases may take to be compared, in milliseconds. Nobody writes meanwhile. */
+/** Timeout for comparing the schemas of all databases. Writes are blocked meanwhile. */
 const comparingMs = 60_000;
 
 export function postgresSteps(
   connect: Connect,
   passwordsOf: (ip: string) => Passwords | undefined,
 ): Record<string, StepAction> {
-  /** Runs where the very process that was seen is there. */
+  /** Runs only if the server has not restarted since it was observed. */
   async function atSeen(
     { ip, id }: Process,
     { signal }: ActContext,
@@ -68,7 +67,7 @@ export function postgresSteps(
   ): Promise<StepOutcome> {
     const server = connect(ip, { timeoutMs, signal });
     const said = await server.look();
-    return said.id === id ? run(server, said) : moved('it was started again meanwhile');
+    return said.id === id ? run(server, said) : moved('the server has restarted');
   }
 
   const atPrimary = (
@@ -77,7 +76,7 @@ export function postgresSteps(
     run: (server: PostgresServer) => Promise<StepOutcome>,
   ): Promise<StepOutcome> =>
     atSeen(primary, context, async (server, { isPrimary }) =>
-      isPrimary ? run(server) : moved(`${primary.name} does not lead any more`),
+      isPrimary ? run(server) : moved(`${primary.name} is no longer primary`),
     );
 
   return {
@@ -87,26 +86,26 @@ export function postgresSteps(
 
     turnAway: (args: Process, context) =>
       atSeen(args, context, async (server, { isPrimary }) => {
-        if (isPrimary) return moved('it leads by now');
-        return (await server.turnAway()) ? done : moved('it has yet to replay what it has');
+        if (isPrimary) return moved('the server is now primary');
+        return (await server.turnAway()) ? done : moved('WAL replay has not finished');
       }),
 
     lead: ({ position, timeline, confirming, ...args }: Lead, context) =>
       atSeen(args, context, async (server, { isPrimary }) => {
-        if (isPrimary) return { outcome: 'nothing', detail: 'it leads already' };
+        if (isPrimary) return { outcome: 'nothing', detail: 'already primary' };
         return (await server.lead(position, timeline, confirming))
           ? done
-          : moved('it copies another one by now, or has other data');
+          : moved('the replica has reattached, or its LSN has changed');
       }),
 
     follow: ({ primary, isSecured, ...args }: Follow, context) =>
       atPrimary(primary, context, (leader) =>
         atSeen(args, context, async (server, said) => {
-          if (said.isPrimary) return moved('it leads by now');
+          if (said.isPrimary) return moved('the server is now primary');
           const obstacle = await leader.lacksFor(await server.reached());
           if (obstacle) await server.beginAnew(obstacle === 'diverged' ? 'rewind' : 'copy', true);
           else if (!(await server.follow(primary.host, args.name, isSecured)))
-            return { outcome: 'nothing', detail: 'it copies it already' };
+            return { outcome: 'nothing', detail: 'already replicating from the primary' };
           return done;
         }),
       ),
@@ -122,29 +121,30 @@ export function postgresSteps(
     confirm: ({ confirming, seen, ...args }: Confirm, context) =>
       atSeen(args, context, async (server, said) => {
         if (!said.isPrimary || !isDeepStrictEqual(said.confirming, seen))
-          return moved('its writes are confirmed in another way by now');
-        return (await server.confirmBy(confirming)) ? done : moved('they have yet to get all its data');
+          return moved('the synchronous standbys have changed');
+        return (await server.confirmBy(confirming)) ? done : moved('the standbys have not caught up');
       }),
 
     awaitPassedOn: (args: Process, context) =>
       atPrimary(args, context, async (server) =>
         (await server.hasPassedOn(locationOf((await server.shows()).bytes)))
           ? done
-          : moved('its successor has yet to get what was written'),
+          : moved('the upgrade target has not caught up'),
       ),
 
     bringRest: ({ primary, ...args }: BringRest, context) =>
       atPrimary(primary, context, async (leader) => {
         const location = await leader.confirmNothing();
-        if (location === undefined) return moved(`${primary.name} may still confirm writes`);
-        if (!(await leader.hasPassedOn(location))) return moved('it has yet to get what was written');
-        if ((await leader.look()).obstacles?.length) return moved('something is in the way by now');
+        if (location === undefined) return moved(`${primary.name} may still acknowledge writes`);
+        if (!(await leader.hasPassedOn(location))) return moved('the upgrade target has not caught up');
+        if ((await leader.look()).obstacles?.length) return moved('an upgrade precheck now fails');
         return atSeen(args, context, async () => {
           const successor = connect(args.ip, { timeoutMs: comparingMs, signal: context.signal });
-          if (!(await successor.bringRest()))
-            return moved('something was defined anew meanwhile, and it begins again');
+          if (!(await successor.bringRest())) return moved('the schema has changed; the copy starts over');
           const { confirming } = await leader.look();
-          return isDeepStrictEqual(confirming, nobodyEver) ? done : moved('clients were served meanwhile');
+          return isDeepStrictEqual(confirming, nobodyEver)
+            ? done
+            : moved('the old primary is no longer fenced');
         });
       }),
 
@@ -179,14 +179,14 @@ export function postgresSteps(
 
     streamFrom: ({ slot, ...args }: Process & { slot: string }, context) =>
       atSeen(args, context, async (server, { isPrimary }) => {
-        if (isPrimary) return moved('it is the primary by now');
+        if (isPrimary) return moved('the server is now primary');
         await server.streamFrom(slot);
         return done;
       }),
 
     dropSlots: ({ names, ...args }: Process & { names: string[] }, context) =>
       atSeen(args, context, async (server, { isPrimary }) => {
-        if (isPrimary) return moved('it is the primary by now');
+        if (isPrimary) return moved('the server is now primary');
         await server.dropSlots(names);
         return done;
       }),

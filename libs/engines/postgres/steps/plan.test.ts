@@ -11,7 +11,7 @@ const names = ['shop-2', 'shop-3', 'shop-4', 'shop-5'];
 const subsets = ([first, ...others]: string[]): string[][] =>
   first === undefined ? [[]] : subsets(others).flatMap((some) => [some, [first, ...some]]);
 
-/** Whether any so many followers as take over by the notes have one among them that confirmed the write. */
+/** Whether every set of standbys that the stored state allows for a failover includes one with the write. */
 function findsAll({ count, names: followers }: Confirming, write: Confirming): boolean {
   if (count === 0) return true;
   if (write.count === 0) return false;
@@ -20,7 +20,7 @@ function findsAll({ count, names: followers }: Confirming, write: Confirming): b
   return confirmers.every((some) => heirs.every((each) => each.some((name) => some.includes(name))));
 }
 
-test('whoever changes who confirms writes, and wherever that breaks off, a takeover finds each of them', () =>
+test('a failover finds every acknowledged write, wherever a change of synchronous standbys is interrupted', () =>
   fc.assert(
     fc.property(
       fc.array(fc.record({ who: fc.subarray(names), steps: fc.nat(3) }), { maxLength: 12 }),

@@ -5,7 +5,7 @@ import type { Confirming, Position } from '../facts.ts';
 import { copying, isLeading, type Leader, type Living, type Server, type World } from '../topology.ts';
 import type { BeginAnew, Confirm, Follow, Lead, Process } from './index.ts';
 
-/** Makes the steps of a plan that are about a primary and its replicas. Pure. */
+/** Builds the plan steps for a primary and its replicas. Pure. */
 
 export const processOf = ({ name, pod, said }: Living): Process => ({ name, ip: pod.ip ?? '', id: said.id });
 
@@ -15,7 +15,7 @@ export function noteLeader(world: World, leader: Leader, why: string): Step[] {
   return [recordNotes(world, { ...notes, leader }, why)];
 }
 
-/** As the notes have it when it begins to lead: nobody else is known to have its data. */
+/** The stored state of a new primary: no replica is known to have its data yet. */
 export const leaderAt = ({ name, claim }: Server, timeline: number): Leader => ({
   name,
   claim: claim?.uid ?? '',
@@ -23,13 +23,13 @@ export const leaderAt = ({ name, claim }: Server, timeline: number): Leader => (
   timeline,
 });
 
-/** Who confirms writes, by the notes. None does where nobody may take over. */
+/** The recorded synchronous standbys. Empty if no replica may be promoted. */
 export const confirmingOf = ({ followers, copies = 0 }: Leader): Confirming => ({
   count: copies,
   names: Object.keys(followers).sort(),
 });
 
-/** How many have to confirm a write, of so many that could: half of the others, so that as many may be lost. */
+/** A commit waits for half of the replicas, so that as many can be lost. */
 export const confirmationsFor = (members: number, names: string[]): number =>
   Math.min(Math.max(1, Math.floor(members / 2)), names.length);
 
@@ -40,7 +40,7 @@ export const turnAway = (server: Living, why: string): Step => ({
   args: processOf(server),
 });
 
-/** Begins a switchover, which `takingOver` completes. The replica with the most WAL is promoted, so the heir is turned away last. */
+/** Starts a switchover, which `takingOver` completes. The highest LSN wins, so the candidate is detached last. */
 export function handOver(world: World, heir: Living, why: string): Step[] {
   const leader = world.notes?.leader;
   if (!leader) return [];
@@ -51,12 +51,12 @@ export function handOver(world: World, heir: Living, why: string): Step[] {
   ];
 }
 
-/** Whether replicas come to their primary with TLS alone: by then each of them takes it. */
+/** Whether replication requires TLS. By then every member accepts it. */
 export const copiesSecured = ({ template }: Pick<World, 'template'>): boolean =>
   template.tls?.members?.isOnly === true;
 
 export function follow(world: World, server: Living, primary: Living): Step {
-  const why = `${server.name}: copies ${primary.name}`;
+  const why = `${server.name}: replicating from ${primary.name}`;
   const host = memberHost(world.cluster, primary.number);
   const args: Follow = {
     ...processOf(server),
@@ -82,13 +82,13 @@ export function lead(
   return { step: 'lead', subject: server.name, why, args };
 }
 
-/** Whoever takes over by these notes finds every write that was confirmed so. */
+/** Whether a failover based on `noted` finds every write acknowledged under this setting. */
 const covers = (noted: Confirming, { count, names }: Confirming): boolean =>
   noted.count === 0 || (noted.count <= count && names.every((name) => noted.names.includes(name)));
 
 /**
- * Changes who confirms the primary's writes. While what was and what will be may both hold, the notes are true of either. Then the
- * primary is told, and the notes follow, in this pass or the next.
+ * Changes the synchronous standbys. First the stored state is widened to cover both the old and the new setting. Then
+ * the primary is reconfigured, and the state is narrowed in this reconcile or the next.
  */
 export function confirmBy(world: World, primary: Living, names: string[], why: string): Step[] {
   const { notes, template } = world;
@@ -117,16 +117,16 @@ export function confirmBy(world: World, primary: Living, names: string[], why: s
   ].flat();
 }
 
-/** What comes before this replica is taken away: no write waits for it, and nobody needs it to take over. */
+/** Steps before a replica is stopped, so that neither commits nor a failover depend on it. */
 export function without(world: World, server: Server): Step[] {
   const { primary } = world;
   if (!isLeading(primary)) return [];
   const names = copying(world)
     .filter((each) => each !== server)
     .map(({ name }) => name);
-  const steps = confirmBy(world, primary, names, `writes are confirmed without ${server.name}`);
-  // The notes may name it for as long as it is away. To write them now would fail where anything of the resource has changed meanwhile,
-  // and then it would count again.
+  const steps = confirmBy(world, primary, names, `removing ${server.name} from the synchronous standbys`);
+  // The stored state may list the replica while it is down. Writing the state now would fail on any concurrent change
+  // to the resource, and the replica would become a standby again.
   return steps.slice(0, steps.findIndex(({ step }) => step === 'confirm') + 1);
 }
 

@@ -12,7 +12,7 @@ import { postgresLikeness } from '../simulator/simulator.ts';
 
 const key = { engine: 'postgres', namespace: 'default', name: 'example' };
 
-/** One story of a cluster in a simulated world, told pass by pass, from the time when all is well, or when it is in this situation. */
+/** A simulated cluster, driven one reconcile at a time. It starts in the situation `begin`. */
 export async function storyOf(
   given: z.input<typeof postgresSpec>,
   { secrets = [], begin = 'Healthy' }: { secrets?: KubeObject[]; begin?: string } = {},
@@ -59,7 +59,6 @@ export async function storyOf(
     return plan;
   }
 
-  /** Somebody asks for something else. */
   function edit(spec: z.input<typeof postgresSpec>, annotations: Record<string, string> = {}): void {
     const resource = node.kube.kept(type).find(({ metadata }) => metadata.name === name);
     if (!resource) throw new Error('the resource is gone');
@@ -71,13 +70,13 @@ export async function storyOf(
     });
   }
 
-  /** Passes until there is nothing left to do, which is so in this situation. */
+  /** Reconciles until the plan has this reason and no steps. */
   async function untilWell(wanted = 'Healthy'): Promise<void> {
     for (let count = 0; ; count++) {
       node.tick();
       const { reason, message, steps } = await pass();
       if (reason === wanted && steps.length === 0) return;
-      if (count === 400) throw new Error(`it does not become ${wanted}: ${reason}: ${message}`);
+      if (count === 400) throw new Error(`the cluster did not become ${wanted}: ${reason}: ${message}`);
     }
   }
 
