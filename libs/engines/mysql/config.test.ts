@@ -10,7 +10,7 @@ import { changeBetween, serverLines, settingsText } from './config.ts';
 import { engine as mysql } from './index.ts';
 import { mysqlLikeness } from './simulator/simulator.ts';
 
-test('of a file, only what is for the server counts, however it is written', () => {
+test("only the server's options are read from my.cnf, in any spelling", () => {
   const file = [
     ...['# why', 'early = 1', '[client]', 'password=hush', '[MySQLd] # here'],
     ...[' loose-max-connections = 7 # few', 'skip-name-resolve', `sql_mode = "A#B"`, 'init_connect=\r'],
@@ -22,7 +22,7 @@ test('of a file, only what is for the server counts, however it is written', () 
   ]);
 });
 
-test('what is taken out gets its default, and no running server is told what its group decides', () => {
+test('a removed setting reverts to its default, and group settings are never set online', () => {
   const before = settingsText('a', ['same=1', 'gone=1', 'binlog_expire_logs_seconds=5']);
   const text = settingsText('a', ['same=1', 'read_only=ON', 'x; DROP DATABASE a=1', 'twice=1', 'twice=2']);
   assert.deepEqual(changeBetween(before, text), {
@@ -31,7 +31,7 @@ test('what is taken out gets its default, and no running server is told what its
   });
 });
 
-test('values become what a statement takes', () => {
+test('option values are converted to SQL literals', () => {
   const values = ['2G', '0.5', 'true', null, "it's"];
   assert.deepEqual(values.map(literalOf), ['2147483648', '0.5', 'true', 'DEFAULT', "'it\\'s'"]);
 });
@@ -60,27 +60,27 @@ function begin(spec: object = {}) {
   return { ...story, write, remove, uids: () => story.pods().map(({ metadata }) => metadata.uid) };
 }
 
-test('a setting that needs a restart costs each member one, and clients one handover', async () => {
+test('a static setting takes one restart per member and one switchover', async () => {
   const story = begin();
   story.write('max_connections=1');
   await story.settle();
   story.write('max_connections=2\nperformance_schema=OFF');
   const done: string[] = [];
-  await story.until('all is well', ({ reason, steps }) => {
+  await story.until('the cluster is healthy', ({ reason, steps }) => {
     done.push(...steps.filter(({ step }) => /deletePod|handOver/.test(step)).map(({ step }) => step));
     return reason === 'Healthy';
   });
   assert.deepEqual(done, ['deletePod', 'deletePod', 'handOver', 'deletePod']);
 });
 
-test('an edit that is taken back before the first restart costs none', async () => {
+test('an edit reverted before the first restart causes no restart', async () => {
   const story = begin();
   story.write('performance_schema=OFF');
   await story.settle();
   const uids = story.uids();
   story.write('performance_schema=ON');
   await story.until(
-    'all are to restart',
+    'all members need a restart',
     () => JSON.stringify(story.pods()).split('# restarts for').length === 4,
   );
   story.write('performance_schema=OFF');
@@ -88,7 +88,7 @@ test('an edit that is taken back before the first restart costs none', async () 
   assert.deepEqual(story.uids(), uids);
 });
 
-test('pods that do not note their settings yet are not restarted for them', async () => {
+test('pods without recorded settings are not restarted for them', async () => {
   const story = begin();
   story.write('performance_schema=OFF');
   await story.settle();
@@ -99,7 +99,7 @@ test('pods that do not note their settings yet are not restarted for them', asyn
   assert.deepEqual(story.uids(), uids);
 });
 
-test('without its ConfigMap no member is made, and none that runs is ended or changed', async () => {
+test('without the ConfigMap, no member is created, stopped or changed', async () => {
   const story = begin();
   await story.until('it is blocked', ({ blocked }) => /no ConfigMap settings/.test(blocked?.evidence ?? ''));
   assert.deepEqual(story.uids(), []);
@@ -112,7 +112,7 @@ test('without its ConfigMap no member is made, and none that runs is ended or ch
   assert.deepEqual(story.pods(), before);
 });
 
-test('members with the network of their nodes still find each other by name', async () => {
+test('members on the host network still resolve each other by name', async () => {
   const story = begin({ hostNetwork: true });
   story.write('');
   await story.settle();
@@ -120,12 +120,12 @@ test('members with the network of their nodes still find each other by name', as
     assert.partialDeepStrictEqual(spec, { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' });
 });
 
-test('a cluster at rest is read again where its spec names what no event tells of', async () => {
+test('a steady cluster is reread if its spec references unwatched objects', async () => {
   const isUnwatched = async (spec: object) => {
     const story = begin({ config: undefined, ...spec });
     story.write('');
     const { engine, node } = story;
-    await story.until('its password is made', () => story.pods().length > 0);
+    await story.until('the password is generated', () => story.pods().length > 0);
     const key = { engine: 'mysql', namespace: 'default', name: 'example' };
     const [resource] = node.kube.kept({ ...engine.resource, namespaced: true });
     const { signal } = new AbortController();

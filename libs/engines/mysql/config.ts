@@ -2,27 +2,26 @@ import { withoutPassword } from '../../members/auth/password.ts';
 import { digest } from '../../reconciler/digest.ts';
 
 /**
- * The settings in the `my.cnf` of a ConfigMap. A member reads that file whenever it starts. Its pod notes which settings it has, in the form
- * of `settingsText`, so that a change of the file can be told and brought to the running server. Pure.
+ * The `my.cnf` of a ConfigMap, which a member reads at each start. Its pod records the applied settings as
+ * `settingsText`, so that a change can be detected and applied online. Pure.
  */
 
-/** What counts unless the file says otherwise. */
 export const defaults = {
-  // By default they stay for 30 days, and fill the volume. Who was away for longer copies all data.
+  // The default of 30 days fills the volume. A member that was down for longer is cloned.
   binlog_expire_logs_seconds: '259200',
   // By default 100 broken handshakes in a row block a host, and one address may be a whole node or a load balancer.
   max_connect_errors: '4294967295',
-  // A group takes no writes to tables without a primary key.
+  // Group Replication rejects writes to tables without a primary key.
   sql_generate_invisible_primary_key: 'ON',
 };
 
-/** What the start of a member or its group decides. No running server is told of these. */
+/** Controlled by the start script or the group. Never set online. */
 const ours = /^(group_replication_|ssl_|(super_)?read_only$|server_id$|gtid_|enforce_gtid_|offline_mode$)/;
 
 const sourceLine = '# from ';
 const restartLine = '# restarts for ';
 
-/** The lines of the file that are for the server, as `name=value`. What only some versions read has its group before its name. */
+/** The server options as `name=value`. A version-specific option is prefixed with its option group. */
 export function serverLines(file: string): string[] {
   let group = 'mysqld';
   return file.split('\n').flatMap((raw) => {
@@ -44,10 +43,10 @@ export function serverLines(file: string): string[] {
 export const settingsText = (configMap: string, lines: string[]): string =>
   [`${sourceLine}${configMap}`, ...lines, ''].join('\n');
 
-/** Where a pod notes lines that begin so, its member starts with these in place of the ConfigMap's file. */
+/** If a pod records lines with this prefix, its member starts with them instead of the ConfigMap's file. */
 export const fileLine = '#| ';
 
-/** These lines as an option file again. All are `loose_`, as some may have been. */
+/** Converts the lines back to an option file. All get `loose_`, because some may have had it. */
 export function insteadOfFile(lines: string[]): string {
   const file = lines.flatMap((line) => {
     if (line.startsWith('!')) return line.slice(0, -1);
@@ -63,8 +62,8 @@ const linesOf = (text: string): string[] => text.split('\n').filter((line) => li
 const nameIn = (line: string): string => line.slice(0, line.indexOf('='));
 
 /**
- * What a pod notes whose server has taken all of the text but these. It has them as before, and restarts for that very text: an edit that is
- * taken back costs no restart.
+ * What a pod records once all of `text` except `names` is applied. Those keep their old values. The pending restart is
+ * tied to this exact text, so reverting the edit cancels it.
  */
 export function takenBut(names: string[], text: string, before: string): string {
   if (names.length === 0) return text;
@@ -73,19 +72,19 @@ export function takenBut(names: string[], text: string, before: string): string 
   return [...lines, `${restartLine}${digest(text)}: ${names.join(', ')}`, ''].join('\n');
 }
 
-/** The settings alone, of what a pod notes. */
+/** Strips the password and restart markers. */
 export const settingsIn = (text: string): string =>
   withoutPassword(text).replace(RegExp(`^${restartLine}.*\n`, 'm'), '');
 
 const sourceOf = (text: string): string | undefined =>
   text.startsWith(sourceLine) ? text.slice(sourceLine.length, text.indexOf('\n')) : undefined;
 
-/** Whether a running server may be told this text. A pod is bound to the name of its ConfigMap. */
+/** Whether this text can be applied online. A pod is bound to the name of its ConfigMap. */
 export const takes = (text: string, before: string): boolean =>
   (sourceOf(before) ?? sourceOf(text)) === sourceOf(text) &&
   !before.includes(`\n${restartLine}${digest(text)}`);
 
-/** Each name with all its values: some are given more than once. */
+/** An option can be given more than once. */
 function valuesIn(text: string): Map<string, string[]> {
   const values = new Map<string, string[]>();
   for (const line of linesOf(text).filter((each) => !each.startsWith('#'))) {
@@ -96,13 +95,16 @@ function valuesIn(text: string): Map<string, string[]> {
 }
 
 export interface SettingsChange {
-  /** By name; `null`: it is MySQL's default again. */
+  /** `null` resets a variable to MySQL's default. */
   values: Record<string, string | null>;
-  /** These are no variables that a running server may be told of. */
+  /** Options that cannot be set online. */
   restartFor: string[];
 }
 
-/** A pod that notes no ConfigMap is made again to get one. Or an earlier Quorate has made it, and it has read the file when it started. */
+/**
+ * A pod that records no ConfigMap needs no change: either it will be recreated with one, or it is from an earlier
+ * release and read the file at startup.
+ */
 export function changeBetween(before: string, text: string): SettingsChange {
   if (sourceOf(before) === undefined) return { values: {}, restartFor: [] };
   const [had, wanted] = [valuesIn(before), valuesIn(text)];

@@ -1,6 +1,5 @@
 import { entry, errorsOf } from '../../errors/catalogue.ts';
 
-/** The errors of MySQL's servers. */
 const entries = {
   MYSQL_UNREACHABLE: entry(
     true,

@@ -2,12 +2,12 @@ import { driver } from './client/driver.ts';
 import { membersUser } from './pod/start.ts';
 
 /**
- * The scheduled events of MySQL. They run on the primary, and a replica does not know which of them are off: so after a failover none
- * would run any more. Those that are off are therefore noted in an attribute of the user of members, which all members get, and the
- * next primary runs the others.
+ * Scheduled events run only on the primary, and a replica does not know which are disabled, so none would run after a
+ * failover. The disabled ones are therefore recorded in a replicated attribute of the members' account, and the next
+ * primary enables the rest.
  */
 
-/** They ran on another primary. */
+/** Events from a previous primary. */
 const areAsleep = "(status NOT IN ('ENABLED', 'DISABLED') AND originator <> @@server_id)";
 
 const key = 'CAST(JSON_ARRAY(event_schema, event_name) AS CHAR)';
@@ -15,11 +15,11 @@ const key = 'CAST(JSON_ARRAY(event_schema, event_name) AS CHAR)';
 const off = `(SELECT COALESCE(CAST(JSON_OBJECTAGG(${key}, 1) AS CHAR), '{}') FROM information_schema.events
   WHERE status <> 'ENABLED' AND NOT ${areAsleep})`;
 
-/** As text, since MySQL merges an object with the one of before. */
+/** Stored as text, because MySQL would merge an object with the previous value. */
 const noted = `(SELECT COALESCE(JSON_UNQUOTE(JSON_EXTRACT(attribute, '$.eventsOff')), '{}')
   FROM information_schema.user_attributes WHERE user = '${membersUser}')`;
 
-/** Whether there is something to take over, or to note. Of a primary. */
+/** Whether the primary has events to enable or to record. */
 export const areEventsLate = `(SELECT ${off} <> ${noted} OR EXISTS
   (SELECT * FROM information_schema.events WHERE ${areAsleep}))`;
 
@@ -30,7 +30,7 @@ interface Event {
   key: string;
 }
 
-/** Lets the server run the events that another one ran, and notes which are off. `ask` runs a statement and answers its rows. */
+/** Enables the previous primary's events, and records which are disabled. */
 export async function takeEvents(
   ask: <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>,
 ): Promise<void> {
@@ -49,7 +49,7 @@ export async function takeEvents(
   await ask('ALTER USER ? ATTRIBUTE ?', [membersUser, JSON.stringify({ eventsOff: now?.off })]);
 }
 
-/** `user@host`; there may be more of these signs in the name of the user. */
+/** Parses `user@host`. The user name may itself contain `@`. */
 function accountOf(definer: string): string {
   const at = definer.lastIndexOf('@');
   return `${driver().escape(definer.slice(0, at))}@${driver().escape(definer.slice(at + 1))}`;

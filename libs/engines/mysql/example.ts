@@ -6,7 +6,7 @@ export const example: Example = {
   servers,
   tries: [
     [
-      'Look at it; describe says what was done and why:',
+      'Inspect the cluster; describe shows what was done and why:',
       'kubectl get mysql,pods && kubectl describe mysql example-mysql',
     ],
     [
@@ -15,7 +15,7 @@ export const example: Example = {
       `kubectl exec example-mysql-2 -- mysql --defaults-file=/data/client.cnf -e 'TABLE app.greetings'`,
     ],
     [
-      'Take the primary away, and another one takes over:',
+      'Delete the primary and watch the failover:',
       'kubectl delete pod example-mysql-1 --wait=false && npx quorate status --watch',
     ],
   ],

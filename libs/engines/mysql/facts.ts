@@ -3,57 +3,57 @@ import type { Facts } from '../../members/facts/facts.ts';
 import type { Answer } from '../../reconciler/contract.ts';
 import type { Behind } from '../../reconciler/lag.ts';
 
-/** What a server of MySQL says, as a fact. What changes while nothing happens is left out. Pure. */
+/** The status of a MySQL server. Omits values that change in steady state. Pure. */
 
 export type MysqlSaid = Answer<ServerFact>;
 
 export interface MysqlFacts extends Facts<MysqlSaid> {
-  /** What the ConfigMap of the spec has for the server, if the spec names one; `null`: there is none, or no "my.cnf" in it. */
+  /** The server options from spec.config, if set. `null` if the ConfigMap or its "my.cnf" is missing. */
   settings?: Answer<string[] | null>;
 }
 
-/** A member of a group, as another one sees it. */
+/** A group member as seen by another member. */
 export interface Peer {
   name: string;
   isHeard: boolean;
-  /** It has all data, and takes part. */
   isOnline: boolean;
   isPrimary: boolean;
 }
 
 export interface ServerFact {
-  /** Of its data: MySQL's `server_uuid`. */
+  /** `server_uuid`, which identifies the data directory. */
   id: string;
   version: string;
-  /** In its group it is online, or getting there; or it is in none. */
+  /** `offline` means not in a group. */
   state: 'online' | 'recovering' | 'offline';
-  /** It takes writes, by its own word. */
+  /** As reported by the server itself. */
   isPrimary: boolean;
-  /** Every member of its group takes writes. */
   isMultiPrimary: boolean;
-  /** It is about to join its group, or to leave it. */
+  /** START or STOP GROUP_REPLICATION is running. */
   isBusy: boolean;
-  /** It has begun its group, and would begin another one when it joins it again. */
+  /** `group_replication_bootstrap_group` is still on, so a rejoin would create a second group. */
   isBeginning: boolean;
-  /** The members of its group, itself included. It is the opinion of this server alone. */
+  /** This server's view of the group, including itself. */
   group: Peer[];
-  /** The transactions that it has, where it is in no group. */
+  /** The GTID set, if the server is offline. */
   has: string | null;
-  /** In a group: the transactions that it has got, and has yet to apply. */
+  /** In a group: the applier backlog. */
   behind?: Behind;
-  /** Of who takes writes: which users and databases it was told to have. */
+  /** Primary: the managed users and databases. */
   access: AccessFact;
-  /** It takes writes, and does not run the scheduled events yet that the primary before it ran. */
+  /** Primary: has not yet enabled the previous primary's scheduled events. */
   areEventsLate: boolean;
-  /** It has lately found its disk full. */
+  /** Has recently logged a full disk. */
   lacksRoom?: true;
 }
 
-/** It hears more than half of its group. Else it answers reads with old data, and takes no writes, although it says otherwise. */
+/** Without a majority, a member serves stale reads and accepts no writes, whatever state it reports. */
 export const hasMajority = ({ group }: ServerFact): boolean =>
   group.filter(({ isHeard }) => isHeard).length * 2 > group.length;
 
-/** It can go on: one of those that hear each other has all data. Whoever is alone in it has begun it, and is about to be online. */
+/**
+ * The group has a majority and an ONLINE member. A sole member has just bootstrapped it, and will be ONLINE shortly.
+ */
 export const isAlive = (said: ServerFact): boolean =>
   hasMajority(said) && (said.group.length === 1 || said.group.some(({ isOnline }) => isOnline));
 

@@ -1,8 +1,8 @@
-/** Sets of transactions, as MySQL writes them: `3e11fa47-…:1-5:7, c359c04e-…:tag:1-3`. Pure. */
+/** GTID sets: `3e11fa47-…:1-5:7, c359c04e-…:tag:1-3`. Pure. */
 
 type Interval = [first: number, last: number];
 
-/** By where they are from: a server or a group, and a tag if they have one. Sorted, without overlaps. */
+/** Sorted, disjoint intervals by source UUID and tag. */
 export function intervalsOf(text: string): Map<string, Interval[]> {
   const found = new Map<string, Interval[]>();
   for (const part of text.replaceAll(/\s/g, '').toLowerCase().split(',')) {
@@ -27,7 +27,7 @@ function joined(intervals: Interval[]): Interval[] {
   return all;
 }
 
-/** Whether all transactions of `some` are among `all`. */
+/** Whether `some` is a subset of `all`. */
 export function includes(all: string, some: string): boolean {
   const has = intervalsOf(all);
   return [...intervalsOf(some)].every(([source, intervals]) =>

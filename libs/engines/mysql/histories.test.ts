@@ -36,7 +36,7 @@ const stories: Stories<MysqlSpec> = {
         .map(({ metadata }) => metadata.name);
     const likeness = mysqlLikeness({
       disks: () => node.disks(),
-      // From then on they come to all servers, whatever they are.
+      // From then on, clients connect to every server regardless of its role.
       isOpen: () => (hasOpened ||= found().length > 0),
     });
     const node = simulatedNode('mysql', likeness);
@@ -55,7 +55,7 @@ const stories: Stories<MysqlSpec> = {
       const planned = engine.plan(...given);
       for (const { step, subject = '' } of planned.steps)
         if (step === 'joinGroup' && node.ending().includes(subject))
-          broken.push(`${subject} joins the group, and is about to end`);
+          broken.push(`${subject} joins the group while it is terminating`);
       return planned;
     };
     return {
@@ -76,5 +76,5 @@ const stories: Stories<MysqlSpec> = {
   },
 };
 
-test('whatever happens, one group takes writes, and no write is lost that was confirmed', () =>
+test('under random faults, one group accepts writes and no acknowledged write is lost', () =>
   tellStories(stories, 60));

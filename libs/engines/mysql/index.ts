@@ -13,7 +13,7 @@ import { mysqlRules } from './rules.ts';
 import { mysqlLikeness } from './simulator/simulator.ts';
 import { mysqlSteps } from './steps/index.ts';
 
-/** What the ConfigMap has that the spec names, if it names one. */
+/** Reads the ConfigMap in spec.config, if set. */
 function readSettings({ key, kube, resource, signal }: ObserveContext) {
   const { name } = mysqlSpec.safeParse(resource?.['spec']).data?.config ?? {};
   if (name === undefined) return undefined;
@@ -24,7 +24,7 @@ function readSettings({ key, kube, resource, signal }: ObserveContext) {
   });
 }
 
-/** MySQL. runbook.ts says how it is operated. */
+/** The MySQL engine. Start reading at runbook.ts. */
 export const engine = defineEngine({
   planner,
   rules: mysqlRules,

@@ -7,7 +7,7 @@ export const downloads: Downloads = {
   lists: Object.fromEntries(
     ['8.4.2', '9.6.0'].map((version) => [version, join(folder, `${version}.sha256`)]),
   ),
-  // They find their libraries and messages beside their own folder.
+  // The binaries find their libraries and messages relative to their own directory.
   folders: () => ({ '/usr/local/bin': 'bin', '/usr/local/lib': 'lib', '/usr/local/share': 'share' }),
 };
 

@@ -9,7 +9,7 @@ import type { World } from './topology.ts';
 
 export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
   const { primary, servers } = world;
-  if (!primary) return 'no primary serves';
+  if (!primary) return 'no primary is available';
   if (primary.name === name && !primary.said.isMultiPrimary) return 'it is the primary';
   return whyNoMajority(
     world,
@@ -24,7 +24,7 @@ export const switchover: Situation<World> = {
     const { primary, group } = world;
     const because = whyLeaving(world, primary?.pod);
     if (!primary || !because || primary.said.isMultiPrimary || primary.pod.deleting) return undefined;
-    // The group changes its primary only while it hears all its members.
+    // The group only changes its primary while all members are reachable.
     const heir =
       primary.said.group.every(({ isOnline }) => isOnline) && heirOf(primary, staying(world, group));
     if (!heir) return undefined;

@@ -3,7 +3,7 @@ import type { MysqlSaid } from './facts.ts';
 
 const lags = { online: 'in step', recovering: 'behind', offline: 'cut off' } as const;
 
-/** A member follows the primary of its group, as it sees that. */
+/** A member's upstream is the primary in its own view of the group. */
 export function tie(said: MysqlSaid): Tie {
   if (!said.ok || said.value.isPrimary) return {};
   const { group, state, behind } = said.value;

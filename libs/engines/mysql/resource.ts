@@ -10,14 +10,14 @@ import type { ResourceDefinition } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
 
 /**
- * The Cluster resource: the API of Oracle's archived operator for MySQL (`mysql.oracle.com/v1alpha1`), so that its users can
- * switch without editing a file. Beside its fields it has those that all our kinds have.
+ * The Cluster resource of Oracle's archived MySQL operator (`mysql.oracle.com/v1alpha1`), so its users can migrate
+ * without editing manifests. It also has the fields common to all Quorate kinds.
  */
 
-/** The most members that group replication takes. */
+/** The Group Replication limit. */
 export const mostMembers = 9;
 
-/** MySQL takes no longer name of a user. */
+/** MySQL's limit. */
 const longestUserName = 32;
 
 export const oracleApi = { group: 'mysql.oracle.com', version: 'v1alpha1' };
@@ -27,10 +27,10 @@ export const named = z.object({ name: z.string().min(1).describe('Name of the re
 
 const reference = (description: string) => named.optional().describe(description);
 
-/** A whole claim, of which the spec counts. */
+/** A full PVC, of which only the spec is used. */
 const claimTemplate = z.looseObject({ spec: passedOn });
 
-/** Early guides of that operator have them. */
+/** Field names from that operator's early guides. */
 const renamed = { replicas: 'members', secretRef: 'rootPasswordSecret', configRef: 'config' };
 
 const fields = z.looseObject({
@@ -111,19 +111,19 @@ const fields = z.looseObject({
   paused,
 });
 
-/** Names that MySQL has itself, or that every cluster has. */
+/** Built-in user and database names. */
 export const reservedNames = /^(quorate|mysql|sys|information_schema|performance_schema)$/;
 
 export const mysqlSpec = fields
   .superRefine(checkAccess('root', reservedNames))
   .superRefine((spec, context) => {
     if (spec.multiMaster && spec.backup?.continuous) {
-      const message = 'needs one primary, whose log is kept: take it or spec.multiMaster away';
+      const message = 'needs a single primary to archive the binlog from: remove it or spec.multiMaster';
       context.addIssue({ code: 'custom', path: ['backup', 'continuous'], message });
     }
     for (const [before, now] of Object.entries(renamed))
       if (before in spec)
-        context.addIssue({ code: 'custom', path: [before], message: `is called ${now} now` });
+        context.addIssue({ code: 'custom', path: [before], message: `was renamed to ${now}` });
   });
 
 export type MysqlSpec = z.infer<typeof mysqlSpec>;

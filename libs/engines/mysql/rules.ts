@@ -11,10 +11,9 @@ import { begin, clientFile, clientPort, dataFolder, restore, tlsFolder } from '.
 import { tie } from './replication.ts';
 import { type MysqlSpec, mostMembers, mysqlResource } from './resource.ts';
 
-/** What clients look for: the label of the members, and the ends of their services' names. */
+/** Values of the role label, and suffixes of the Service names. */
 export const roles = { primary: 'primary', replica: 'replica' };
 
-/** What has to be known of MySQL to make its members. */
 export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
   name: 'mysql',
   resource: mysqlResource,
@@ -33,7 +32,7 @@ export const mysqlRules: Rules<MysqlSpec, MysqlSaid> = {
     said.ok && isServing(said.value) ? (said.value.isPrimary ? roles.primary : roles.replica) : undefined,
   takes,
   restoreLogin:
-    'each member restores the account when it starts. Restart them one after another: kubectl delete pod POD',
+    'each member restores the account at startup. Restart them one at a time: kubectl delete pod POD',
   process,
 };
 
@@ -65,7 +64,7 @@ function template(spec: MysqlSpec): Template {
     password: { secret: spec.rootPasswordSecret?.name, members: true },
     claim: spec.volumeClaimTemplate.spec,
     keepAfterDelete: storage?.keepAfterDelete?.toString(),
-    // What the ConfigMap says is added in runbook.ts.
+    // runbook.ts adds the ConfigMap's settings.
     config: { path: 'my.cnf', text: '' },
     settings: {
       'spec.config': spec.config?.name,
@@ -84,15 +83,15 @@ function template(spec: MysqlSpec): Template {
 }
 
 /**
- * A member may wait for ever for its turn to commit, and all writes after it. Seen with 9.6.0, after others had joined. Another process
- * helps. A long statement waits there, too, for a moment. The time of a thread that applies what others wrote is the age of that write.
- * So of such a thread, the one that hands it its work tells how long it has waited.
+ * A commit can wait forever for its binlog group commit ticket, which blocks all later writes. Seen with 9.6.0 after
+ * other members joined. A restart fixes it. A long statement also waits there briefly. An applier thread's time is the
+ * age of its transaction, so its wait is read from the coordinator thread instead.
  */
 const isStuck = `SELECT 'a commit hangs' FROM information_schema.processlist
   WHERE state = 'Waiting for Binlog Group Commit ticket' AND (command = 'Query' AND time > 30 OR EXISTS (SELECT 1
   FROM information_schema.processlist WHERE state = 'Waiting for dependent transaction to commit' AND time > 30)) LIMIT 1`;
 
-/** Answers nothing where it answers nothing soon: a busy server is no dead one. */
+/** Prints nothing on a timeout: a busy server is not a dead one. */
 const asked = (question: string): string =>
   `timeout 4 mysql --defaults-file=${clientFile} --skip-column-names --execute "${question}"`;
 
@@ -121,9 +120,9 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
     restore: ['sh', '-c', restore],
     ...(spec.hostNetwork && { hasHostNetwork: true }),
     ...(spec.sslSecret && { secrets: { [tlsFolder]: spec.sslSecret.name } }),
-    // One that is out of its group has old data, or none yet.
+    // A member outside the group has stale data or none.
     readinessProbe: readinessBy(readiness),
-    // However long it takes to recover, or to bring its data to a newer version.
+    // Crash recovery or a data upgrade can take arbitrarily long.
     startupProbe: {
       tcpSocket: { port: clientPort },
       periodSeconds: 1,
@@ -135,12 +134,12 @@ function process({ cluster, spec, number }: NewMember<MysqlSpec, unknown>): Memb
       periodSeconds: 30,
       timeoutSeconds: 5,
       failureThreshold: 2,
-      // It may not end by itself, and its data survives that.
+      // A stuck server may not shut down, and its data survives a kill.
       terminationGracePeriodSeconds: 10,
     },
-    // A write that comes while it leaves its group is never certified, and it would wait 50 s for that.
+    // A write that arrives while the member leaves the group is never certified, and would delay shutdown by 50 s.
     beforeEnd: ['sh', '-c', `${asked('SET GLOBAL super_read_only = ON')} || :`],
-    // It writes all that it has in memory before it ends.
+    // Allows for flushing at shutdown.
     endsWithinSeconds: 120,
   };
 }

@@ -39,16 +39,16 @@ import { beginGroup, noteGroup, processOf, takeEvents } from './steps/plan.ts';
 import { groupOf, type World } from './topology.ts';
 import { versionToRun } from './upgrade-path.ts';
 
-/** How a group of MySQL servers is operated. They elect their primary themselves. */
+/** The runbook for MySQL Group Replication. The group elects its own primary. */
 
 const well: Situation<World> = {
   reason: 'Healthy',
   decide: ({ primary, group }) => ({
-    message: `all well: ${primary?.name} leads, and ${group.length} members are in the group`,
+    message: `healthy: ${primary?.name} is primary, and ${group.length} members are in the group`,
   }),
 };
 
-/** Clients find each member by what it is, as soon as it is that; the notes say who has the data; and scheduled events run. */
+/** Keeps the role labels, the recorded membership and scheduled events current in each of these situations. */
 const kept = (situations: Situation<World>[]): Situation<World>[] =>
   standing(situations).map(({ reason, decide }) => ({
     reason,
@@ -56,12 +56,12 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
       const decided = decide(world);
       const { primary, group } = world;
       if (!decided || !primary) return decided;
-      // Notes are written once in a pass.
+      // The stored state can be written only once per reconcile.
       const isNoting = decided.steps?.some(({ step }) => step === 'recordNotes');
       const steps = [
         ...takeRole(world, roles.primary, [primary.pod]),
         ...giveRole(roles.primary, primary.pod),
-        // Whoever is out of the group has old data.
+        // A member outside the group has stale data.
         ...takeRole(
           world,
           roles.replica,
@@ -69,7 +69,14 @@ const kept = (situations: Situation<World>[]): Situation<World>[] =>
         ),
         ...group.filter((server) => server !== primary).flatMap(({ pod }) => giveRole(roles.replica, pod)),
         ...(primary.said.isBeginning
-          ? [beginGroup(world, primary, [], 'it has begun the group, and begins no other')]
+          ? [
+              beginGroup(
+                world,
+                primary,
+                [],
+                'the group is bootstrapped; turning group_replication_bootstrap_group off',
+              ),
+            ]
           : []),
         ...(isNoting ? [] : noteGroup(world)),
       ];
@@ -135,6 +142,5 @@ const planWithLines = planBy<MysqlSpec, MysqlSaid, World>({
   whyIrreplaceable,
 });
 
-/** Decides what to do for a cluster of MySQL. Pure. */
 export const plan: typeof planWithLines = (spec, facts, nowMs) =>
   planWithLines(spec && withLines(spec, facts), facts, nowMs);

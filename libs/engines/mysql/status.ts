@@ -5,16 +5,16 @@ import type { ClusterStatus, Condition } from '../../reconciler/contract.ts';
 import { mysqlSpec } from './resource.ts';
 import type { World } from './topology.ts';
 
-/** The status of a cluster of MySQL: it serves while its group has a primary. Pure. */
+/** A MySQL cluster is available while its group has a primary. Pure. */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
   const { servers, group, primary, pods, template, notes, askedVersion } = world;
   const ready = group.map(({ name }) => name);
   const lowest = lowestVersion(pods.flatMap(({ version }) => version || [])) ?? template.version;
   const formed = notes?.formed === true;
-  // One that is too busy to answer takes writes all the same, by the word of the others.
+  // A primary too busy to respond still counts if the other members can reach it.
   const isLed = group.some(({ said }) => said.group.some(({ isPrimary, isHeard }) => isPrimary && isHeard));
   const serves = formed && (primary !== undefined || isLed);
-  const sentence = 'the primary takes writes';
+  const sentence = 'the primary accepts writes';
   const status = statusFor(world, reason, decided, {
     serves,
     sentence,
@@ -25,23 +25,22 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
     currentVersion: lowest,
     formed,
     targetVersion: formed && lowest !== askedVersion ? askedVersion : undefined,
-    advice: 'They are changed one after another.',
+    advice: 'Members are updated one at a time.',
   });
-  // Users of Oracle's operator wait for this one.
+  // Users of Oracle's operator wait for this condition.
   const isReady = condition('Ready', serves, ['Serving', sentence], [reason, decided.message]);
   return { ...status, conditions: [isReady, ...status.conditions, ...understood(world)] };
 }
 
-/** The CRD keeps any field, as that of Oracle's operator did. */
+/** The CRD preserves unknown fields, as Oracle's did. */
 function understood({ spec }: World): Condition[] {
   const unknown = Object.keys(spec)
     .filter((field) => !(field in mysqlSpec.shape))
     .sort();
   if (unknown.length === 0) return [];
-  const message =
-    `there is no such field, and it has no effect: ${unknown.map((field) => `spec.${field}`).join(', ')}`.slice(
-      0,
-      1000,
-    );
+  const message = `unknown fields are ignored: ${unknown.map((field) => `spec.${field}`).join(', ')}`.slice(
+    0,
+    1000,
+  );
   return [{ type: 'SpecUnderstood', status: 'False', reason: 'UnknownFields', message }];
 }

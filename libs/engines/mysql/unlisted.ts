@@ -2,7 +2,7 @@ import type { Access } from '../../reconciler/backup.ts';
 import { createConnection } from './client/driver.ts';
 import { sessionWith } from './client/session.ts';
 
-/** What mysqldump leaves out, although its tables cannot be made without. */
+/** Objects that mysqldump omits, although the dumped tables depend on them. */
 const statements = `SELECT CONCAT('CREATE TABLESPACE \`', REPLACE(name, '\`', '\`\`'), '\`',
     IF(zip_page_size > 0, CONCAT(' FILE_BLOCK_SIZE = ', zip_page_size), '')) AS statement
   FROM information_schema.innodb_tablespaces WHERE space_type = 'General' AND name <> 'mysql'
@@ -12,13 +12,13 @@ const statements = `SELECT CONCAT('CREATE TABLESPACE \`', REPLACE(name, '\`', '\
   FROM information_schema.st_spatial_reference_systems
   WHERE srs_id > 32767 AND srs_id < 2000000000 AND srs_id NOT BETWEEN 60000000 AND 69999999`;
 
-/** SQL that makes general tablespaces and the spatial reference systems of users. It comes before a dump of everything. */
+/** SQL that creates general tablespaces and user-defined spatial reference systems. It precedes a full dump. */
 export async function unlistedOf(host: string, { password }: Access): Promise<Buffer> {
   const session = await createConnection(sessionWith({ host, password }));
   try {
     const [rows] = await session.query({ sql: statements, timeout: 10_000 });
     const found = (rows as { statement: string }[]).map(({ statement }) => `${statement};\n`);
-    // The dump says itself which transactions it has.
+    // Not binlogged: the dump sets its own GTID set.
     return Buffer.from(
       found.length === 0 ? '' : ['SET NAMES utf8mb4, SQL_LOG_BIN = 0;\n', ...found].join(''),
     );

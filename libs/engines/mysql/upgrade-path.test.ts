@@ -37,7 +37,7 @@ test('an upgrade that skips an LTS series is blocked before any member restarts,
   }
 });
 
-test('an upgrade whose first member cannot start can be taken back', async () => {
+test('an upgrade whose first member cannot start can be rolled back', async () => {
   const cluster = await running('9.6.0');
   cluster.edit({ version: '9.6.0' });
   await cluster.until('a member crashes', ({ message }) => message.includes('unknown variable'));
@@ -51,5 +51,5 @@ test('a downgrade is blocked once the data is upgraded', async () => {
   cluster.edit({ version: '9.6.0' });
   await cluster.settle();
   cluster.edit({ version: '8.4.2' });
-  assert.match((await cluster.pass()).blocked?.evidence ?? '', /the data is of version 9\.6\.0/);
+  assert.match((await cluster.pass()).blocked?.evidence ?? '', /the data was written by version 9\.6\.0/);
 });

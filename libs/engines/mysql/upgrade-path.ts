@@ -19,8 +19,8 @@ export const skippedLts = (from: string, to: string): string | undefined =>
 const saidVersion = RegExp(`${neededVersion}([0-9.]+)`);
 
 /**
- * A server that keeps crashing has probably not upgraded its data, so it may go back. If it has, the start script of the older
- * version says so and leaves the data alone.
+ * A crash-looping server has probably not upgraded its data, so a rollback is allowed. If it has, the older version's
+ * start script reports that and leaves the data alone.
  */
 const mayHaveUpgraded = (pod: PodFact): boolean =>
   pod.hasRun &&
@@ -28,7 +28,7 @@ const mayHaveUpgraded = (pod: PodFact): boolean =>
   pod.hindrance?.reason !== 'ImagePull' &&
   pod.hindrance?.reason !== 'ContainerFailing';
 
-/** The version to run: that of the spec, or else the newest that has data, with the reason why the spec's is refused. */
+/** spec.version, or else the newest data version and the reason why spec.version is refused. */
 export function versionToRun({ wantedVersion: asked, template, pods, notes }: World): {
   version: string;
   refusal?: Blocked;
@@ -45,8 +45,8 @@ export function versionToRun({ wantedVersion: asked, template, pods, notes }: Wo
   const lts = notes?.formed ? skippedLts(oldest, asked) : undefined;
   if (lts === undefined) return { version: asked };
   const refusal: Blocked = {
-    rule: 'MySQL is never upgraded past an LTS series',
-    evidence: `members run ${oldest}, and ${asked} upgrades only data of ${lts} LTS or later`,
+    rule: 'a MySQL upgrade never skips an LTS series',
+    evidence: `members run ${oldest}, and ${asked} can only upgrade from ${lts} LTS or later`,
     action: `set spec.version to the latest ${lts}.x first, and to ${asked} when all members run that`,
   };
   return { version: newest, refusal };
@@ -55,11 +55,11 @@ export function versionToRun({ wantedVersion: asked, template, pods, notes }: Wo
 function downgrade(pods: PodFact[], asked: string, newest: string): Blocked {
   const newer = pods.filter(({ version }) => compareVersions(version, asked) > 0);
   return {
-    rule: 'a member never begins with data that it cannot read',
+    rule: 'a member never starts on data that it cannot read',
     evidence:
       newer.length > 0
-        ? `${namesOf(newer)}: the data is of version ${newest}, and ${asked} cannot read it`
+        ? `${namesOf(newer)}: the data was written by version ${newest}, and ${asked} cannot read it`
         : `${asked} cannot read the data of ${newest}`,
-    action: `set spec.version to ${newest} or a newer one; to go back, restore a backup that was made with ${asked}`,
+    action: `set spec.version to ${newest} or later; to downgrade, restore a backup taken with ${asked}`,
   };
 }

@@ -21,7 +21,7 @@ const time = (ms: number, isFromAnother = false): Buffer => {
   return bytes.subarray(0, 7);
 };
 
-/** A transaction with so many bytes of rows; `firstMs`: when another server had committed it. */
+/** `bytes`: the size of its rows. `firstMs`: its original commit time on another server. */
 function transaction(number: number, ownMs: number, firstMs?: number, bytes = 100): Buffer {
   const place = Buffer.alloc(42);
   Buffer.from(uuid.replaceAll('-', ''), 'hex').copy(place, 1);
@@ -34,7 +34,7 @@ function transaction(number: number, ownMs: number, firstMs?: number, bytes = 10
 const description = event(15, Buffer.alloc(100));
 const fileOf = (...transactions: Buffer[]) => Buffer.concat([logMagic, description, ...transactions]);
 
-test('a log ends before the first transaction that clients committed later, and so do its files', async () => {
+test('the binlog is cut before the first transaction committed after the target time, and later files are removed', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-log-'));
   try {
     const large = transaction(1, 1000, undefined, 3 << 20);
@@ -51,7 +51,7 @@ test('a log ends before the first transaction that clients committed later, and 
   }
 });
 
-test('a server is asked for all that is not there yet, whether it has a tag or not', () => {
+test('the dump command encodes both tagged and untagged GTIDs', () => {
   const hex = uuid.replaceAll('-', '');
   const setOf = (has: string) => {
     const command = dumpCommand(has);
@@ -61,7 +61,7 @@ test('a server is asked for all that is not there yet, whether it has a tag or n
   const number = (value: number) => `0${value}00000000000000`;
   const plain = [number(2), ...[1, 6, 7, 8].map(number)].join('');
   assert.equal(setOf(`${uuid}:1-5:7`), `${number(1)}${hex}${plain}`);
-  // So MySQL 8.4.2 itself writes this set into its log, as what was there before (Previous_gtids).
+  // How MySQL 8.4.2 encodes this set in a Previous_gtids event.
   const tagged = [
     ...['0102000000000001', hex, '00', '0200000000000000'],
     ...['0100000000000000', '0600000000000000', '0700000000000000', '0800000000000000'],

@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { QuorateError } from '../../../errors/catalogue.ts';
 import { beginsTransaction, committedMs, headerBytes, logMagic, sizeOfEvent } from './binlog-events.ts';
 
-/** Ends a log with the last transaction that clients had committed by then. MySQL itself stops at a transaction, and at no time. */
+/**
+ * Truncates the binlog after the last transaction committed by `atMs`. MySQL can stop at a transaction, but not at a
+ * time.
+ */
 export async function endLog(folder: string, atMs: number): Promise<void> {
   let isOver = false;
   for (const name of (await readdir(folder)).sort()) {
@@ -23,7 +26,7 @@ export async function endLog(folder: string, atMs: number): Promise<void> {
 /** The first event of a transaction is longer than this. */
 const enoughBytes = headerBytes + 56;
 
-/** Where the first transaction begins that is later than this; `undefined` where there is none. */
+/** The offset of the first transaction committed after `atMs`, if any. */
 async function firstAfter(path: string, atMs: number): Promise<number | undefined> {
   let next = logMagic.length;
   let read: Buffer = Buffer.alloc(0);

@@ -18,30 +18,28 @@ import {
 } from './binlog-events.ts';
 
 /**
- * Follows the binary log of the primary as its replicas do. Each server has files of its own, and what they have in common is which
- * transactions they have. So a table says of each file that is kept which transactions are in it or before, and from there any of the
- * servers can go on. What is kept twice is passed over when it is replayed.
+ * Streams the primary's binlog, as a replica does. Binlog files differ between servers, and only GTIDs are shared. So a
+ * table maps each archived file to the GTID set archived so far, and archiving can resume from any server. Replay skips
+ * transactions that were archived twice.
  */
 
-/** How long a server may take to answer, in milliseconds. */
 const answerTimeoutMs = 10_000;
 
-/** How often the server says that it is there, and after how long a silence it is lost, in milliseconds. */
 const heartbeatMs = 2000;
 const longestSilenceMs = 15_000;
 
-/** How often a write of ours shows until when all is here, in milliseconds. */
+/** Interval of the marker write, which proves up to what time the archive is complete. */
 const markEveryMs = 10_000;
 
-/** So many events wait for their reader before the server is let wait, too. Each may be as large as a row. */
+/** Backpressure threshold, in events. An event can be as large as a row. */
 const mostWaiting = 32;
 
 const table = 'quorate.log';
 
-/** The file that is written to. All that is in none of the files before it is in this one, or comes later. */
+/** The current archive file. A transaction that is in no earlier file is in this one or a later one. */
 export async function presentFile(session: Session): Promise<string | undefined> {
   const [row] = await ask<{ file: string }>(session, `SELECT MAX(file) AS file FROM ${table}`).catch(
-    // There is no such table: nobody keeps a log.
+    // No such table: binlog archiving is not in use.
     (error: { errno?: number }) => {
       if (error.errno === 1146 || error.errno === 1049) return [];
       throw error;
@@ -60,13 +58,13 @@ export const log: WrittenLog = {
     try {
       for (let count = 0; count < 2; count++) sessions.push(await sessionAt(host, access));
       const [source, writer] = sessions as [Session, Session];
-      if ((await idOf(source)) !== (await idOf(writer))) throw new Error('another server takes over');
+      if ((await idOf(source)) !== (await idOf(writer))) throw new Error('the primary is changing');
       yield* blocksFrom(source, writer, last);
     } catch (error) {
       access.signal.throwIfAborted();
       if (error instanceof QuorateError) throw error;
       const why = `${host}: ${messageOf(error)}`;
-      // The server has deleted its files from then.
+      // The server has purged the required binlogs.
       const isGone = (error as { errno?: number }).errno === 1236;
       throw isGone ? new QuorateError('LOG_INTERRUPTED', why) : mysqlError('MYSQL_UNREACHABLE', why);
     } finally {
@@ -80,7 +78,7 @@ export const log: WrittenLog = {
 
 async function sessionAt(host: string, { password }: Access): Promise<Session> {
   const session = await openSession(sessionWith({ host, password, timeoutMs: answerTimeoutMs }));
-  // A lost connection ends what is asked on it, too.
+  // A lost connection also rejects its pending queries.
   session.on('error', () => undefined);
   return session;
 }
@@ -93,11 +91,11 @@ async function ask<Row extends object>(session: Session, sql: string, values: st
 const idOf = async (session: Session) =>
   (await ask<{ id: string }>(session, 'SELECT @@server_uuid AS id'))[0]?.id;
 
-/** A write of ours that has yet to arrive. */
+/** A marker write that has not appeared in the stream yet. */
 interface Mark {
   text: string;
   untilMs: number;
-  /** The transactions that were there before it. */
+  /** `gtid_executed` before the write. */
   has: string;
 }
 
@@ -140,7 +138,7 @@ async function* blocksFrom(
       if (isDescription(event) || beginsTransaction(event)) {
         const whole = transaction;
         transaction = [];
-        // Not even one that is large is in memory twice while it is kept.
+        // Empty the array, so that a large transaction is not held twice while it is archived.
         if (whole.length > 0) yield block(Buffer.concat(whole.splice(0)));
       }
       if (isDescription(event)) {
@@ -158,7 +156,7 @@ async function* blocksFrom(
       const { untilMs, has } = marked;
       marked = undefined;
       yield { ...block(whole), untilMs };
-      // Whoever asks for more has kept this.
+      // The consumer only resumes once it has archived the block.
       kept = has;
     }
   } finally {
@@ -167,14 +165,14 @@ async function* blocksFrom(
   }
 }
 
-/** Named by the time, and in order whatever the clocks say. */
+/** Named by time, and monotonic even if the clock is not. */
 const nextFile = (before = '0'): string => String(Math.max(Date.now(), Number(before) + 1)).padStart(15, '0');
 
-/** The transactions that are kept already, or need not be. */
+/** Returns the GTID set that is already archived, or need not be. */
 async function begin(writer: Session, last: LogPlace | undefined): Promise<string> {
-  // What we write is looked for in the log, where it could not be read.
+  // The marker could not be found in a compressed transaction.
   await writer.query('SET SESSION binlog_transaction_compression = OFF');
-  // So that nothing is written to the log of files that are only read, it is asked for first.
+  // Check first, to avoid writing needless DDL to the binlog.
   if ((await presentFile(writer)) === undefined) {
     await ask(writer, 'CREATE DATABASE IF NOT EXISTS quorate');
     await ask(
@@ -186,20 +184,21 @@ async function begin(writer: Session, last: LogPlace | undefined): Promise<strin
     const [now] = await ask<{ has: string }>(writer, 'SELECT @@GLOBAL.gtid_executed AS has');
     return now?.has ?? '';
   }
-  // A new primary may have yet to apply what it has got.
+  // A new primary may still have a backlog to apply.
   await ask(writer, "SET SESSION group_replication_consistency = 'BEFORE'");
   const [row] = await ask<{ file: string; has: string }>(
     writer,
     `SELECT file, has FROM ${table} WHERE file <= ? ORDER BY file DESC LIMIT 1`,
     [last.file],
   );
-  if (!row) throw new QuorateError('LOG_INTERRUPTED', `nobody knows what was kept until ${last.file}`);
-  // Nobody goes on from before that any more.
+  if (!row)
+    throw new QuorateError('LOG_INTERRUPTED', `no GTID set is recorded for the archive up to ${last.file}`);
+  // Archiving never resumes from an earlier file.
   await ask(writer, `DELETE FROM ${table} WHERE file < ?`, [row.file]);
   return row.has;
 }
 
-/** What mysql2 does not tell of its connections. */
+/** Internals of a mysql2 connection. */
 interface Wire {
   addCommand(command: { execute(packet: Packet | undefined, wire: Wire): boolean }): void;
   writePacket(packet: { buffer: Buffer; length(): number; writeHeader(sequence: number): void }): void;
@@ -218,7 +217,7 @@ interface Packet {
   asError(encoding: string): Error;
 }
 
-/** The events of all transactions that are not among these, as a server sends them. */
+/** Streams the events of all transactions outside this GTID set. */
 function eventsOf(source: Session, has: string): Readable {
   const wire = (source as unknown as { connection: Wire }).connection;
   let isPaused = false;
@@ -228,17 +227,17 @@ function eventsOf(source: Session, has: string): Readable {
     read() {
       if (!isPaused) return;
       isPaused = false;
-      // What has waited comes at once, and may be too much again.
+      // Buffered packets arrive immediately, and may pause the stream again.
       wire.resume();
     },
   });
   const silence = setTimeout(() => {
     if (isPaused) silence.refresh();
-    else events.destroy(new Error('the server is silent'));
+    else events.destroy(new Error('the server does not respond'));
   }, longestSilenceMs);
   events.once('close', () => clearTimeout(silence));
   wire.on('error', (error) => events.destroy(error));
-  wire.on('end', () => events.destroy(new Error('the connection has ended')));
+  wire.on('end', () => events.destroy(new Error('the connection was closed')));
   const dump = {
     execute(packet: Packet | undefined): boolean {
       if (!packet) {
@@ -255,7 +254,7 @@ function eventsOf(source: Session, has: string): Readable {
       silence.refresh();
       if (packet.isError()) events.destroy(packet.asError('utf8'));
       else if (packet.isEOF()) events.push(null);
-      // The next packet may be written where this one is.
+      // Copy the packet: the driver may reuse its buffer.
       else if (!events.push(Buffer.from(packet.buffer.subarray(packet.offset + 1, packet.end)))) {
         isPaused = true;
         wire.pause();
@@ -263,7 +262,7 @@ function eventsOf(source: Session, has: string): Readable {
       return false;
     },
   };
-  // Their sums are sent as they are in its files. Without an id of its own, whoever comes next would end this.
+  // Keeps the checksums as they are in the binlog. Without a unique UUID, the next reader would disconnect this one.
   const settings = `SET @source_binlog_checksum = @@GLOBAL.binlog_checksum, @source_heartbeat_period = ${heartbeatMs * 1e6},
     @replica_uuid = UUID()`;
   ask(source, settings).then(

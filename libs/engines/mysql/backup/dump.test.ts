@@ -11,7 +11,7 @@ async function isWhole(file: Buffer): Promise<boolean> {
   return check.isWhole();
 }
 
-test('a dump is whole where gzip and mysqldump both say so', async () => {
+test("a dump is complete only with a valid gzip stream and mysqldump's trailer", async () => {
   const rows = `INSERT INTO a VALUES (0x${randomBytes(500_000).toString('hex')});\n`;
   const text = `${rows}\n-- Dump completed on 2026-12-25 10:00:00\n`;
   const whole = gzipSync(text);
@@ -20,7 +20,7 @@ test('a dump is whole where gzip and mysqldump both say so', async () => {
   assert.deepEqual(await Promise.all(files.map(isWhole)), [true, false, false, false, false, false]);
 });
 
-test('a trigger or an event loses the semicolon that mysqldump cannot load, wherever blocks end', async () => {
+test('the stray semicolon of a trigger or event is removed, at any block boundary', async () => {
   const dumpWith = (end: string) =>
     `INSERT INTO t VALUES ('é; */;;\\n');\n/*!50003 TRIGGER a SET b = 1${end} */;;\n/*!50106 EVENT c DO 1${end} */ ;;\n`;
   const bytes = Buffer.from(dumpWith(';'));

@@ -10,11 +10,11 @@ import { mysqlError } from '../errors.ts';
 import { clientPort, membersUser } from '../pod/start.ts';
 import { unlistedOf } from '../unlisted.ts';
 
-/** What mysqldump writes, and how the client of MySQL loads it again. */
+/** Dumps with mysqldump and loads with the mysql client. */
 
 export const dumpingProgram = 'mysqldump';
 
-/** What one of MySQL's own programs writes that comes to this server. */
+/** Runs a MySQL client program against this server and yields its output. */
 async function* run(program: string, host: string, args: string[], access: Access, input?: Readable) {
   const { address } = await lookup(host);
   const settings = ['[client]', `user=${membersUser}`, `password="${access.password ?? ''}"`, ''].join('\n');
@@ -58,8 +58,8 @@ const dump = (host: string, access: Access, args: string[]): Readable =>
   );
 
 /**
- * The users are in it, and which transactions it has: whoever begins with it lets others copy all of it, too. With the place in its log,
- * mysqldump flushes tables on this server alone.
+ * Includes the users and the GTID set, so members that join a restored server copy all of it too. With --source-data,
+ * mysqldump flushes tables only on this server.
  */
 export function dumpAll(host: string, access: Access): Readable {
   async function* blocks() {
@@ -69,12 +69,12 @@ export function dumpAll(host: string, access: Access): Readable {
   return Readable.from(blocks(), { objectMode: false });
 }
 
-/** Whoever reads it hears of a failure. */
+/** The reader of the stream gets the error. */
 const told = () => undefined;
 
 /**
- * With gzip, for a cluster that runs. Scheduled events are left out: a replica does not know which of them are off.
- * A client may write a row before it is loaded, which must not end the load.
+ * A gzipped dump for loading into a running cluster. Omits scheduled events, because a replica does not know which are
+ * disabled. Uses REPLACE, because a client may write a row before it is loaded.
  */
 export const dumpDatabases = (host: string, names: string[], access: Access): Readable =>
   pipeline(
@@ -83,7 +83,7 @@ export const dumpDatabases = (host: string, names: string[], access: Access): Re
     told,
   );
 
-/** A file of gzip can be whole while the dump in it is not. mysqldump writes this line when it has all. */
+/** A valid gzip file can hold a truncated dump. mysqldump writes this line last. */
 const lastLine = /\n-- Dump completed[^\n]*\n$/;
 
 export function checkDump(): WholeCheck {
@@ -114,15 +114,15 @@ export function checkDump(): WholeCheck {
   };
 }
 
-/** The connection (2000 to 2099), an ending server, a lock, a member that leads no more, a group that has rolled back. */
+/** Transient errors: connection (2000 to 2099), shutdown, locks, a demoted primary, a rollback by the group. */
 const passing = /ERROR (20\d\d|1053|1205|1213|1290|1836|3100|3101)\b/;
 
 /**
- * Runs a file of `dumpDatabases` at this server. Each table in it is dropped and made again, so a load that broke off can be repeated.
- * Throws MYSQL_REFUSED where it would fail again.
+ * Loads a file from `dumpDatabases`. Each table is dropped and recreated, so an interrupted load can be retried. Throws
+ * MYSQL_REFUSED if a retry would fail too.
  */
 export async function loadDatabases(host: string, file: Readable, access: Access): Promise<void> {
-  // No command of the client in the file counts; and of two loads, one waits for the other.
+  // Disables client commands in the file, and serializes concurrent loads.
   const args = ['--binary-mode', '--skip-reconnect', "--init-command=DO GET_LOCK('quorate.load', -1)"];
   try {
     for await (const _answer of run(
@@ -136,12 +136,12 @@ export async function loadDatabases(host: string, file: Readable, access: Access
     access.signal.throwIfAborted();
     const words = messageOf(error);
     const [refusal] = passing.test(words) ? [] : (/ERROR \d+[^:]*/.exec(words) ?? []);
-    // MySQL quotes rows, which belong into no status and no record.
+    // MySQL's errors quote row data, which must stay out of the status and the records.
     if (refusal) console.error(words);
-    const why = refusal ? `${refusal}, see the log of the pod` : words;
+    const why = refusal ? `${refusal}, see the pod's log` : words;
     throw mysqlError(
       refusal ? 'MYSQL_REFUSED' : 'MYSQL_UNREACHABLE',
-      `some tables may be replaced already: ${why}`,
+      `some tables may already have been replaced: ${why}`,
     );
   }
 }

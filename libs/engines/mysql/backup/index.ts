@@ -13,10 +13,9 @@ import { log, presentFile } from './binlog.ts';
 import { checkDump, dumpAll, dumpDatabases, dumpingProgram, loadDatabases } from './dump.ts';
 import { tablesOf } from './tables.ts';
 
-/** How long a server may take to say how it is, in milliseconds. */
 const answerTimeoutMs = 5000;
 
-/** How long a replica may take to get what was confirmed by now, in milliseconds. Then the primary is copied itself. */
+/** If no replica catches up in this time, the backup is taken from the primary. */
 const catchUpMs = 10_000;
 
 const fileName = 'databases.sql.gz';
@@ -26,7 +25,7 @@ interface Server {
   said: ServerFact;
 }
 
-/** All data of a replica that has what was confirmed by now, as SQL; or of the primary, where there is none. */
+/** Dumps a replica that has every acknowledged write, or else the primary. */
 export const copying: Copying = {
   program: dumpingProgram,
   smallest: { members: 1 },
@@ -59,7 +58,7 @@ export const copying: Copying = {
 
   hasBegun: (folder) => existsSync(join(folder, 'db')),
 
-  /** The image of the member has made a database of it. */
+  /** The member's image has already loaded the dump. */
   async settle(folder) {
     const [data, restored] = [join(folder, 'db'), join(folder, restoredFolder)];
     if (!existsSync(data) && existsSync(restored)) await rename(restored, data);
@@ -83,7 +82,7 @@ async function servingOf(hosts: string[], access: Access): Promise<{ primary: Se
   const primary = serving.find(({ said }) => said.isPrimary);
   if (primary) return { primary, replicas: serving.filter((server) => server !== primary) };
   const why = asked.flatMap((each) => (each.status === 'rejected' ? [messageOf(each.reason)] : []));
-  throw mysqlError('MYSQL_UNREACHABLE', ['no primary among those that answer', ...why].join('; '));
+  throw mysqlError('MYSQL_UNREACHABLE', ['none of the responding members is the primary', ...why].join('; '));
 }
 
 async function caughtUp(replicas: Server[], access: Access): Promise<Server | undefined> {
@@ -96,7 +95,7 @@ async function serverAt(host: string, { password, signal }: Access): Promise<Ser
   return { host, said: await server.look().finally(() => server.close()) };
 }
 
-/** Whether it has all in time that was confirmed before: a read of this consistency waits for that. */
+/** Whether the replica catches up in time. A read with consistency BEFORE waits for all earlier commits. */
 async function catchesUp(host: string, { password }: Access): Promise<boolean> {
   const session = await openSession(sessionWith({ host, password })).catch(() => undefined);
   if (!session) return false;
@@ -111,7 +110,7 @@ async function catchesUp(host: string, { password }: Access): Promise<boolean> {
   }
 }
 
-/** Whoever has seen its name there has all that is in files before it. */
+/** A server that has this file's row also has every transaction of the earlier files. */
 async function fileAt(host: string, { password }: Access): Promise<Pick<Copy, 'logFile'>> {
   const session = await openSession(sessionWith({ host, password }));
   try {

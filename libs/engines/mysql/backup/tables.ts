@@ -4,7 +4,6 @@ import type { Access } from '../../../reconciler/backup.ts';
 import { createConnection } from '../client/driver.ts';
 import { sessionWith } from '../client/session.ts';
 
-/** How long a server may take to answer, in milliseconds. */
 const answerTimeoutMs = 5000;
 
 const own = `('mysql', 'sys', 'performance_schema', 'information_schema')`;
@@ -14,7 +13,7 @@ const question = `SELECT schema_name AS name, NULL AS in_schema FROM information
   UNION ALL SELECT table_name, table_schema FROM information_schema.tables
     WHERE table_type = 'BASE TABLE' AND table_schema NOT IN ${own}`;
 
-/** The databases of users, and the tables in them. */
+/** User databases and their tables. */
 export async function tablesOf(host: string, { password }: Access): Promise<Names> {
   const session = await createConnection(sessionWith({ host, password, timeoutMs: answerTimeoutMs }));
   try {

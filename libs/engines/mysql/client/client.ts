@@ -18,40 +18,39 @@ import { codeOf, openSession, sessionWith } from './session.ts';
 import { setVariables } from './set-variables.ts';
 import { accessKeeper, keptDatabases, keptUsers } from './users.ts';
 
-/** What is asked of one server, and told to it. */
 export interface MysqlServer extends Connection<ServerFact>, AccessKeeper {
-  /** Begins a group that it is alone in. */
+  /** Bootstraps a new group. */
   begin(isMultiPrimary: boolean): Promise<void>;
-  /** Lets it join the group that these are in, which goes on after the answer. `isEmpty`: it may copy all files of one of them. */
+  /** Starts joining the group, and may return before that completes. `isEmpty` allows cloning a donor. */
   join(seeds: string[], isEmpty: boolean, isMultiPrimary: boolean): Promise<void>;
-  /** Answers whether it is out of its group. */
+  /** Returns whether the member has left its group. */
   leave(): Promise<boolean>;
-  /** Lets the member of this id take writes in place of the present one. */
+  /** Makes the member with this `server_uuid` the primary. */
   handOver(id: string): Promise<void>;
-  /** Lets every member of its group take writes, or itself alone. */
+  /** Switches to multi-primary mode, or to single-primary mode with this member as primary. */
   changeMode(isMultiPrimary: boolean): Promise<void>;
-  /** Takes these settings while it runs. Answers the names of those that need a restart. */
+  /** Sets dynamic variables. Returns the names of those that need a restart. */
   setVariables(values: SettingsChange['values']): Promise<string[]>;
-  /** Of these transactions those that it does not have, nor is about to. */
+  /** The GTIDs of this set that the server has neither executed nor received. */
   lacks(transactions: string): Promise<string>;
-  /** Gives clients these passwords, where it takes writes. Else it fails as long as it does not know them. */
+  /** Sets the root passwords on a writable server. On any other, fails until they have replicated. */
   takePassword(passwords: Passwords): Promise<void>;
-  /** Runs the scheduled events that the primary before it ran. */
+  /** Enables the scheduled events that ran on the previous primary. */
   takeEvents(): Promise<void>;
   close(): void;
 }
 
 export type Connect = (ip: string, options: MemberOptions) => MysqlServer;
 
-/** What it has got of its group and not applied yet counts, too: it does that before it joins or begins again. */
+/** Received transactions count too: the member applies them before it joins or bootstraps a group. */
 const received = `(SELECT received_transaction_set FROM performance_schema.replication_connection_status
   WHERE channel_name = 'group_replication_applier')`;
 
 const allOf = `REPLACE(CONCAT_WS(',', NULLIF(@@GLOBAL.gtid_executed, ''), NULLIF(${received}, '')), '\\n', '')`;
 
 /**
- * MySQL tells of a full disk in its log alone. A write to the binary log waits, and says so again every ten minutes. The table keeps
- * 5 MB at most. With 45,000 lines this took 40 ms, and under 1 ms with those of a start.
+ * MySQL reports a full disk only in its error log. A blocked binlog write repeats the message every ten minutes. The
+ * table holds at most 5 MB. The query took 40 ms with 45,000 rows, and under 1 ms after a start.
  */
 const lacksRoom = `EXISTS (SELECT * FROM performance_schema.error_log WHERE logged > NOW() - INTERVAL 11 MINUTE
   AND prio <> 'Note' AND (data LIKE '%No space left on device%' OR data LIKE '%system error number 28.%'))`;
@@ -87,7 +86,7 @@ interface Said
     | 'lacksRoom'
   > {
   applied: string;
-  /** MySQL answers some of these with a number, and some with `true`. */
+  /** MySQL returns some of these as numbers and some as booleans. */
   isBusy: number | boolean;
   isBeginning: number | boolean;
   isSinglePrimary: number | boolean;
@@ -131,19 +130,19 @@ function factOf(answer: Said): ServerFact {
   };
 }
 
-/** For so long we wait whether a server refuses what goes on after its answer, in milliseconds. */
+/** How long to wait for an early error from a statement that continues in the background. */
 const soonMs = 1000;
 
-/** How long a group may take to begin, or a member to leave it, in milliseconds. */
+/** Timeout for bootstrapping or leaving a group. */
 const patienceMs = 10_000;
 
 /**
- * So many transactions a new member gets one by one, if the others have them all in their logs. Else it copies all files of one of
- * them, and has to start again with these. Whoever has data always gets what it lacks, unless the logs do not go back so far.
+ * The clone threshold of an empty member. Below it, the member replays the donor's binlog if that is complete.
+ * Otherwise it clones the donor and restarts. A member with data always replays, unless the binlog has been purged.
  */
 const mostReplayed = 10_000;
 
-/** How long transactions that run may hold up a handover, in seconds. Then they are rolled back. */
+/** Transactions that delay a switchover for longer are rolled back. */
 const handoverSeconds = 3;
 
 export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => {
@@ -189,7 +188,7 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
       await ask('SET GLOBAL group_replication_group_seeds = ?', [seeds.join(',')]);
       await ask(`SET GLOBAL group_replication_clone_threshold = ${isEmpty ? mostReplayed : 'DEFAULT'}`);
       const started = ask('START GROUP_REPLICATION', [], patienceMs);
-      // It goes on when nobody waits any more.
+      // The join continues on the server after we stop waiting.
       await Promise.race([started, sleep(soonMs, undefined, { signal })]).finally(() =>
         started.catch(() => undefined),
       );
@@ -222,13 +221,13 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     },
 
     async takePassword({ password: first, other }) {
-      // Of several primaries, one with a newer version than the others takes no writes.
+      // In multi-primary mode, a member with a newer version than the others is read-only.
       const [row] = await ask<{ isClosed: number }>('SELECT @@super_read_only AS isClosed');
       if (!row?.isClosed && (await server.look()).isPrimary) {
         // Another primary may just have done the same.
         await ask("SET SESSION group_replication_consistency = 'BEFORE'");
         await ask('ALTER USER root IDENTIFIED BY ?', [first]);
-        // The first one counts as the present one here, and so both are good.
+        // RETAIN keeps the password that was just set, so both are valid.
         if (other === undefined) await ask('ALTER USER root DISCARD OLD PASSWORD');
         else await ask('ALTER USER root IDENTIFIED BY ? RETAIN CURRENT PASSWORD', [other]);
         return;
@@ -237,7 +236,10 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
         const client = await createConnection(
           sessionWith({ host, user: 'root', password: each, timeoutMs }),
         ).catch((error: unknown) => {
-          throw mysqlError('MYSQL_UNREACHABLE', `${host}: has yet to get the password: ${messageOf(error)}`);
+          throw mysqlError(
+            'MYSQL_UNREACHABLE',
+            `${host}: the password has not replicated yet: ${messageOf(error)}`,
+          );
         });
         client.destroy();
       }
@@ -250,10 +252,10 @@ export const connectMysql: Connect = (host, { timeoutMs, signal, password }) => 
     close: () => void session?.then((opened) => opened.destroy()).catch(() => undefined),
   };
 
-  /** One that was expelled has to leave first. Then it can be told who takes writes, and with which user members come to each other. */
+  /** An expelled member must leave first. Only then can the mode and the recovery user be set. */
   async function prepare(isMultiPrimary: boolean): Promise<void> {
     if (!(await server.leave()))
-      throw mysqlError('MYSQL_NOT_MOVED', `${host}: it has yet to leave its group`);
+      throw mysqlError('MYSQL_NOT_MOVED', `${host}: the member has not left its group yet`);
     // MySQL refuses to have both of these on, even for a moment.
     const checks = 'SET GLOBAL group_replication_enforce_update_everywhere_checks';
     await ask(`${checks} = OFF`);

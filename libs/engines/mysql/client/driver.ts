@@ -3,7 +3,7 @@ import type { Connection, ConnectionOptions } from 'mysql2/promise';
 
 const require = createRequire(import.meta.url);
 
-/** The driver, loaded when it is first used: who has no MySQL is spared its memory. */
+/** Loaded on first use, to save memory on installations without MySQL. */
 export const driver = (): typeof import('mysql2/promise') => require('mysql2/promise');
 
 export const createConnection = (options: ConnectionOptions): Promise<Connection> =>

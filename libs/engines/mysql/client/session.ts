@@ -2,18 +2,18 @@ import type { ConnectionOptions, Connection as Session } from 'mysql2/promise';
 import { adminPort, clientPort, membersUser } from '../pod/start.ts';
 import { createConnection } from './driver.ts';
 
-/** How Quorate connects to a server, and what the numbers of its errors mean. */
+/** Connections and error classification. */
 
 const tooManyConnections = 1040;
 
-/** Of MySQL's number for an error; what the connection says has none, or a negative one. */
+/** Maps a MySQL error number. Network errors have none, or a negative one. */
 export function codeOf(number = 0) {
-  // All that START and STOP GROUP_REPLICATION may say, e.g. that another one of them is under way.
+  // Errors of START and STOP GROUP_REPLICATION, e.g. that another one is in progress.
   if ((number >= 3092 && number <= 3097) || number === 3663) return 'MYSQL_NOT_MOVED';
-  // A wrong password, an unknown account (1524 by chance), an expired or a locked one.
+  // A wrong password, or an unknown (sometimes 1524), expired or locked account.
   if ([1045, 1130, 1524, 1820, 1862, 3118].includes(number)) return 'MYSQL_LOGIN_REFUSED';
   if (number === tooManyConnections) return 'MYSQL_TOO_BUSY';
-  // 1053: it is ending.
+  // 1053: shutdown in progress.
   return number > 1000 && number !== 1053 ? 'MYSQL_REFUSED' : 'MYSQL_UNREACHABLE';
 }
 
@@ -35,7 +35,7 @@ export const sessionWith = ({
   user,
   password,
   connectTimeout: timeoutMs,
-  // Members make their own certificates, unless they are given some.
+  // Members use self-signed certificates unless the spec provides one.
   ssl: { rejectUnauthorized: false },
 });
 

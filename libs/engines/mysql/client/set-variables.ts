@@ -2,9 +2,9 @@ import type { SettingsChange } from '../config.ts';
 import { isMysqlError } from '../errors.ts';
 import { driver } from './driver.ts';
 
-/** How a running server is given settings of `my.cnf`. */
+/** Applies `my.cnf` settings to a running server. */
 
-/** A file may say `16M` and `true`; a statement may not. */
+/** Option files accept values such as `16M`, which SET does not. */
 export function literalOf(value: string | null): string {
   if (value === null) return 'DEFAULT';
   if (/^(-?\d+(\.\d+)?|true|false)$/i.test(value)) return value;
@@ -13,19 +13,16 @@ export function literalOf(value: string | null): string {
   return String(BigInt(digits) * 1024n ** BigInt('kmgtpe'.indexOf(unit.toLowerCase()) + 1));
 }
 
-/** MySQL's numbers for a variable that is read only, for one that it does not know, and for one of sessions alone. */
+/** The errors for a read-only, an unknown and a session-only variable. */
 const readAtStart: unknown[] = [1238, 1193, 1228];
 
-/**
- * Sets what the server takes while it runs: all of that or, where it refuses a value, nothing. Answers the names of the others.
- * `ask` runs a statement.
- */
+/** Sets the dynamic variables atomically: if one value is rejected, none is set. Returns the names of the others. */
 export async function setVariables(
   ask: (sql: string) => Promise<unknown>,
   values: SettingsChange['values'],
 ): Promise<string[]> {
   const restartFor: string[] = [];
-  // No table tells which variables are read only. Each gets the value that it has, and the server says so.
+  // No table lists the read-only variables, so probe each by assigning its current value.
   for (const name of Object.keys(values)) {
     await ask(`SET GLOBAL ${name} = @@GLOBAL.${name}`).catch((error: unknown) => {
       if (!isMysqlError(error, 'MYSQL_REFUSED')) throw error;

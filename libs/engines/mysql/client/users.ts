@@ -2,8 +2,8 @@ import type { AccessKeeper } from '../../../members/steps/users.ts';
 import { membersUser } from '../pod/start.ts';
 
 /**
- * Users and databases of MySQL. What it was told last of each is an attribute of a user, which MySQL itself does not look at: the version
- * of its password one of the user's own, and the owners of all databases one of the user of members.
+ * The last applied state is stored in user attributes, which MySQL ignores: the password version on each user, and the
+ * database owners on the members' account.
  */
 
 const isKept = "JSON_CONTAINS_PATH(attribute, 'one', '$.quorate')";
@@ -15,10 +15,9 @@ export const keptDatabases = `(SELECT JSON_OBJECTAGG(schema_name, JSON_UNQUOTE(J
   FROM information_schema.user_attributes JOIN information_schema.schemata
   ON JSON_CONTAINS_PATH(attribute, 'one', ${placeOf('schema_name')}) WHERE user = '${membersUser}')`;
 
-/** Where rights are given, these two stand for other characters. */
+/** `_` and `%` are wildcards in GRANT. */
 const allOf = (database: string): string => `\`${database.replace(/[_%]/g, '\\$&')}\`.*`;
 
-/** `ask` runs a statement and answers its rows. */
 export const accessKeeper = (
   ask: <Row extends object>(sql: string, values?: string[]) => Promise<Row[]>,
 ): AccessKeeper => ({
@@ -47,7 +46,7 @@ export const accessKeeper = (
       'SELECT id AS id FROM information_schema.processlist WHERE user = ?',
       [name],
     );
-    // One that has ended meanwhile is no failure.
+    // The session may already have ended.
     for (const { id } of sessions) await ask(`KILL ${Number(id)}`).catch(() => undefined);
     await ask('ALTER USER ? ATTRIBUTE ?', [name, JSON.stringify({ quorate: null })]);
   },

@@ -10,8 +10,8 @@ import { mysqlResource, named, oracleApi, reservedNames } from '../resource.ts';
 import { conditionsOf, leftAlone, scheduledMember, times } from './progress.ts';
 
 /**
- * Backup, as users of Oracle's archived operator know it. It is made as Quorate's own `Backup` is. What is kept is one file of
- * mysqldump with the databases that it names, and no users.
+ * The Backup kind of Oracle's archived operator, implemented with Quorate's `Backup`. It stores one mysqldump file with
+ * the named databases and no users.
  */
 
 const urlOf = (endpoint: string): string => (endpoint.includes('://') ? endpoint : `https://${endpoint}`);
@@ -20,7 +20,7 @@ const s3 = z.object({
   region: z.string().optional().describe('Bucket region. Defaults to us-east-1.'),
   endpoint: z
     .string()
-    .refine((text) => text === '' || URL.canParse(urlOf(text)), 'write a host name or a URL')
+    .refine((text) => text === '' || URL.canParse(urlOf(text)), 'must be a host name or a URL')
     .optional()
     .describe('Host name or URL of the object storage, if it is not Amazon S3.'),
   bucket: z.string().min(3).describe('Bucket name.'),
@@ -39,7 +39,7 @@ const database = z.object({
     .min(1)
     .refine(
       (name) => !reservedNames.test(name.toLowerCase()),
-      'belongs to the server, and a restore of it would lock Quorate out: a Backup of quorate.io has the users, too',
+      'is a system database, and restoring it would lock Quorate out: to include the users, use a quorate.io Backup',
     )
     .describe('Database name.'),
 });
@@ -94,7 +94,7 @@ export const mysqlBackupResource = {
   ],
 } satisfies ResourceDefinition;
 
-/** Where it is kept, as Quorate's own kinds say it. */
+/** The destination in Quorate's format. */
 export function placeOf({ storageProvider }: MysqlBackupSpec): BackupPlace['to'] {
   const { bucket, region, endpoint, forcePathStyle = false, credentialsSecret } = storageProvider.s3;
   return {
@@ -108,7 +108,7 @@ export function placeOf({ storageProvider }: MysqlBackupSpec): BackupPlace['to']
   };
 }
 
-/** What a `Backup` of Quorate's own would say. */
+/** The equivalent quorate.io `Backup` spec. */
 export const backupOf = (spec: MysqlBackupSpec): BackupSpec => ({
   cluster: { kind: mysqlResource.kind, name: spec.cluster.name },
   to: placeOf(spec),
@@ -122,7 +122,7 @@ function plan(spec: MysqlBackupSpec | undefined, facts: BackupFacts, nowMs: numb
   const { notes, uid } = resource;
   if (!notes && spec.scheduledMember) return leftAlone;
   const { timeStarted = isoSeconds(nowMs) } = notes?.said ?? {};
-  // Another one of this cluster may begin in the same second.
+  // Another backup of this cluster may start in the same second.
   const file = {
     folder: `${spec.cluster.name}.${timeName(nowMs)}.${uid.slice(0, 8)}.sql.gz`,
     fileOf: 'mysql',
@@ -142,5 +142,5 @@ function plan(spec: MysqlBackupSpec | undefined, facts: BackupFacts, nowMs: numb
   return { ...planned, status };
 }
 
-/** Raise the version with every change of what is decided for the same facts. */
+/** Increment the version whenever the same facts lead to a different plan. */
 export const planner = { name: asking.engine, version: 1, resource: mysqlBackupResource, plan };

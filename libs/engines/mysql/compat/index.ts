@@ -37,7 +37,7 @@ import {
   scheduleResource,
 } from './schedule.ts';
 
-/** The kinds of Oracle's archived operator beside its Cluster: what they observe, and their steps. */
+/** Engines for the Backup, BackupSchedule and Restore kinds of Oracle's archived operator. */
 export const mysqlRequests = (databases: readonly Engine[]): Engine[] =>
   databases
     .filter(({ resource }) => resource === mysqlResource)
@@ -59,7 +59,7 @@ function mysqlBackup(mysql: Engine): Engine<MysqlBackupSpec, BackupFacts> {
         resource: resource && { ...resource, spec: spec && backupOf(spec) },
       });
       const found = facts.cluster.ok && facts.cluster.value;
-      // Its file is one for MySQL's own tools, so the key for the cluster's other backups does not count.
+      // The file must be readable by MySQL's tools, so the cluster's backup encryption key is not used.
       return found ? { ...facts, cluster: { ok: true, value: { ...found, place: null } } } : facts;
     },
     steps: { ...steps, ...stepsOn(mysqlBackupResource) },
@@ -92,7 +92,7 @@ const mysqlRestore = (mysql: Engine): Engine<MysqlRestoreSpec, MysqlRestoreFacts
   async observe(context) {
     const { key, resource } = context;
     const own = resource ? ownFacts(resource.metadata) : null;
-    // Of one that is over nothing more needs to be known.
+    // A finished Restore needs no further facts.
     const spec = own?.isDone ? undefined : mysqlRestoreResource.spec.safeParse(resource?.['spec']).data;
     const { kind } = mysqlResource;
     const [file, cluster, pods] = await Promise.all([
@@ -105,13 +105,15 @@ const mysqlRestore = (mysql: Engine): Engine<MysqlRestoreSpec, MysqlRestoreFacts
   steps: { recordNotes: recordNotes(mysqlRestoreResource), createPod: createObject, deletePod: deleteObject },
 });
 
-/** The file of the Backup of this name. */
 async function fileOf(name: string, { key, kube, resource, signal }: ObserveContext) {
   const found = await kube.get(backupType, key.namespace, name, signal);
-  const [said, action] = [`Backup ${name}`, 'name one of "kubectl get mysqlbackups" that has a location'];
+  const [said, action] = [
+    `Backup ${name}`,
+    'choose a Backup that has a location in "kubectl get mysqlbackups"',
+  ];
   if (!found) return { missing: `there is no ${said}`, action };
   const { data: spec, error } = mysqlBackupSpec.safeParse(found['spec']);
-  if (!spec) return { missing: `the spec of ${said} is refused: ${error.issues[0]?.message}`, action };
+  if (!spec) return { missing: `the spec of ${said} is invalid: ${error.issues[0]?.message}`, action };
   const notes = backupNotesOf(found);
   const isEarlier = !notes && Boolean(spec.scheduledMember);
   if (!isEarlier && !notes?.ended) return { awaited: `${said} is not complete yet` };
@@ -124,6 +126,6 @@ async function fileOf(name: string, { key, kube, resource, signal }: ObserveCont
   };
 }
 
-/** Of one that the archived operator has made, only its status tells where it is. */
+/** A backup by the archived operator has its location only in the status. */
 const locationOf = ({ status }: KubeObject): string | undefined =>
   (status as { outcome?: { location?: string } } | undefined)?.outcome?.location;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Condition, Plan } from '../../../reconciler/contract.ts';
 
-/** What a Backup and a Restore of Oracle's archived operator have in common: how they tell how far they are. Pure. */
+/** Progress reporting shared by the Oracle-compatible Backup and Restore. Pure. */
 
 export const scheduledMember = z
   .string()
@@ -10,10 +10,10 @@ export const scheduledMember = z
     'Set by the archived operator when it started the operation. Quorate ignores resources that have it.',
   );
 
-/** What that operator has begun is never done again: after a switch, all its restores of years would be. */
+/** Never repeat what the archived operator started: a migration would rerun years of restores. */
 export const leftAlone: Plan = {
   reason: 'DoneBefore',
-  message: 'spec.scheduledMember says that another operator has dealt with it: it is not done again',
+  message: 'skipped: spec.scheduledMember shows that another operator has handled this resource',
   steps: [],
   status: undefined,
 };
@@ -23,7 +23,7 @@ export const times = {
   timeCompleted: z.string().optional().describe('Completion time.'),
 };
 
-/** The four conditions of that operator, from the state that a plan of Quorate's own kinds tells. */
+/** Maps a plan's state to the archived operator's four conditions. */
 export function conditionsOf({ reason, message, status }: Plan): Condition[] {
   const state = status?.['state'];
   const holding = {

@@ -21,7 +21,7 @@ const backupSpec = (name = 'app') => ({
   },
 });
 
-/** A Kubernetes with a cluster of one ready member, and the real observations and steps on it. */
+/** A simulated Kubernetes with one ready member, driven by the real observations and steps. */
 function world() {
   const kube = createMemoryKube();
   const { signal } = new AbortController();
@@ -56,7 +56,7 @@ function world() {
     return plan;
   }
   const jobs = () => kube.kept(resourceTypes.pod).filter(({ metadata }) => metadata.name !== 'shop-1');
-  /** Its pods end with these last words. */
+  /** Ends the pods with this termination message. */
   const end = (phase: string, words: object) => {
     const terminated = {
       exitCode: phase === 'Succeeded' ? 0 : 1,
@@ -74,7 +74,7 @@ const holding = ({ status }: Plan) =>
   status?.conditions.flatMap(({ type, status: is }) => (is === 'True' ? type : []));
 const taken = { sizeBytes: 1, version: '8.4.2', from: 'shop-1', deleted: [] };
 
-test('what belongs to the server is refused as a database', () => {
+test('system databases are rejected', () => {
   assert.match(String(mysqlBackupSpec.safeParse(backupSpec('mysql')).error), /would lock Quorate out/);
 });
 
@@ -85,7 +85,7 @@ test('a Backup is a plain file, and the cluster does not count it as one of its 
   assert.doesNotMatch(JSON.stringify(jobs()), /encryption/);
   end('Succeeded', taken);
   const { steps, status } = await pass(backup, 'once', at('03:06:00'));
-  assert.ok(status?.['outcome'], 'whoever hears that it is complete finds its location');
+  assert.ok(status?.['outcome'], 'a complete Backup has its location');
   assert.deepEqual(
     steps.map(({ step }) => step),
     ['recordNotes'],
@@ -99,7 +99,7 @@ test('a Backup is a plain file, and the cluster does not count it as one of its 
   assert.match(JSON.stringify(plan.status?.['outcome']), /"shop\.20261225T030000\..*\.sql\.gz"/);
 });
 
-test('what the archived operator has begun is not done again, and its backups can be restored', async () => {
+test('work started by the archived operator is not repeated, and its backups can be restored', async () => {
   const { put, pass, jobs, end } = world();
   const scheduledMember = 'shop-0';
   const asked = { cluster: { name: 'shop' }, backup: { name: 'old' } };
@@ -124,7 +124,7 @@ test('what the archived operator has begun is not done again, and its backups ca
   assert.deepEqual(
     holding(await pass(restore, 'new', at('03:06:00'))),
     ['Scheduled', 'Running'],
-    'not before it is noted',
+    'not before it is recorded',
   );
   for (const time of ['03:06:01', '03:06:02'])
     assert.deepEqual(holding(await pass(restore, 'new', at(time))), ['Scheduled', 'Complete']);
@@ -134,7 +134,7 @@ test('what the archived operator has begun is not done again, and its backups ca
   );
 });
 
-test('a Restore waits while its cluster is paused, and loads nothing beside what it began before a correction', async () => {
+test('a Restore waits while its cluster is paused, and stops the earlier load after a spec correction', async () => {
   const { kube, put, pass, jobs } = world();
   const [cluster] = kube.kept(resourceTypeOf(mysql.resource));
   const pause = (paused: boolean) => Object.assign(cluster?.['spec'] ?? {}, { paused });
@@ -159,7 +159,7 @@ test('a Restore waits while its cluster is paused, and loads nothing beside what
   );
 });
 
-test('a Restore that has waited for a day touches nothing any more', async () => {
+test('a Restore that has waited for a day changes nothing', async () => {
   const { put, pass, jobs } = world();
   put(
     backup,
@@ -172,7 +172,7 @@ test('a Restore that has waited for a day touches nothing any more', async () =>
   assert.deepEqual(jobs(), []);
 });
 
-test('a schedule creates one backup for each time, and none beside one that has not ended', async () => {
+test('a schedule creates one backup per due time, and none while one is running', async () => {
   const { put, pass, end, backups } = world();
   put(schedule, 'hourly', { schedule: '0 * * * *', backupTemplate: backupSpec() });
   assert.equal((await pass(schedule, 'hourly', at('02:31:00'))).dueAtMs, at('03:00:00'));

@@ -15,8 +15,8 @@ import { roles } from '../rules.ts';
 import { conditionsOf, leftAlone, scheduledMember, times } from './progress.ts';
 
 /**
- * Restore, as users of Oracle's archived operator know it. It loads the file of a Backup into a cluster that runs: the tables in that file
- * replace those of their names, and all else stays. Nothing is touched before the file was read and found whole. Pure.
+ * The Restore kind of Oracle's archived operator. It loads a Backup into a running cluster, and replaces only the
+ * tables in that file. Nothing is changed until the file has been verified. Pure.
  */
 
 const restoreSpec = z.object({
@@ -49,21 +49,21 @@ export const mysqlRestoreResource = {
 } satisfies ResourceDefinition;
 
 export interface MysqlRestoreFacts extends Pick<RestoreFacts, 'namespace' | 'resource' | 'pods'> {
-  /** The file of the Backup; or why it cannot be used, and what a person can do; or what is waited for. */
+  /** The Backup's file, or why it is unusable and what to do, or what the Restore is waiting for. */
   backup: Answer<{ origin: Origin } | { missing: string; action: string } | { awaited: string }>;
-  /** `null`: there is none. */
+  /** `null` if not found. */
   cluster: Answer<ClusterFact | null>;
 }
 
 const asking = { engine: 'mysqlrestore', resource: mysqlRestoreResource };
 
-/** The client of MySQL, which is brought from the image of a member. */
+/** Copied from a member's image. */
 export const loadingProgram = 'mysql';
 
 function plan(spec: MysqlRestoreSpec | undefined, facts: MysqlRestoreFacts, nowMs: number): Plan {
   const { resource } = facts;
   if (!spec || !resource)
-    return { reason: 'Gone', message: 'the resource is gone', steps: [], status: undefined };
+    return { reason: 'Gone', message: 'the resource was deleted', steps: [], status: undefined };
   if (spec.scheduledMember) return leftAlone;
   const planned = loaded(spec, { ...facts, resource }, nowMs);
   return { ...planned, status: { ...resource.said, conditions: conditionsOf(planned) } };
@@ -72,12 +72,12 @@ function plan(spec: MysqlRestoreSpec | undefined, facts: MysqlRestoreFacts, nowM
 function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs: number): Plan {
   const { namespace, resource, backup, cluster, pods } = facts;
   const { name } = spec.cluster;
-  const done = `${name} has the databases of ${spec.backup.name}`;
+  const done = `restored the databases of ${spec.backup.name} into ${name}`;
   if (!pods.ok) return waiting('Unreadable', pods.error);
-  // The pod that has failed stays, with its log.
+  // Keep the failed pod for its log.
   if (resource.failed) return failed(resource.failed);
-  if (resource.isDone) return { ...served(done), steps: deletePods(pods.value, 'it has done its work') };
-  // Whoever hears that it is complete writes again. Until that is noted, a pod that is lost would load it once more.
+  if (resource.isDone) return { ...served(done), steps: deletePods(pods.value, 'the restore is complete') };
+  // Record completion before reporting it. Clients then resume writing, and a lost pod must not trigger a second load.
   const closing = ({ createdAtMs, endedAtMs }: BackupPodFact): Plan => {
     const said = { timeStarted: isoSeconds(createdAtMs), timeCompleted: isoSeconds(endedAtMs ?? nowMs) };
     return { ...waiting('Loaded', done, 'Running'), steps: [noteEnd(resource, done, { said })] };
@@ -86,15 +86,20 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
   if (own?.isVerified) return closing(own);
   const earlier = pods.value.filter((pod) => pod !== own);
   if (earlier.length > 0) {
-    const why = 'the spec was corrected, so what it had begun ends first';
+    const why = 'the spec has changed; stopping the earlier attempt first';
     return { ...waiting('Correcting', why), steps: deletePods(earlier, why) };
   }
   if (!backup.ok) return waiting('Unreadable', backup.error);
   if (!cluster.ok) return waiting('Unreadable', cluster.error);
   if ('awaited' in backup.value) return waiting('BackupUnderWay', backup.value.awaited);
   if ('missing' in backup.value)
-    return blocked('NoBackup', 'only a whole backup is loaded', backup.value.missing, backup.value.action);
-  if (!cluster.value) return waiting('NoCluster', `there is no Cluster ${name} here`);
+    return blocked(
+      'NoBackup',
+      'only a complete backup is restored',
+      backup.value.missing,
+      backup.value.action,
+    );
+  if (!cluster.value) return waiting('NoCluster', `there is no Cluster ${name} in this namespace`);
   const { engine, program, imagePullSecrets, isPaused } = cluster.value;
   if (isPaused && !own) return waiting('Paused', `${name} is paused`);
   if (!program) return waiting('NoMember', `no member of ${name} is ready`);
@@ -108,7 +113,7 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
       imagePullSecrets,
       program: { ...program, name: loadingProgram },
       into: { engine, host: `${roleServiceName(name, roles.primary)}.${namespace}.svc` },
-      untouched: `${name} has not got the backup`,
+      untouched: `the backup was not restored into ${name}`,
     },
     nowMs,
     asking,
@@ -116,5 +121,5 @@ function loaded(spec: MysqlRestoreSpec, facts: MysqlRestoreFacts & Asked, nowMs:
   return 'plan' in found ? found.plan : closing(found.pod);
 }
 
-/** Raise the version with every change of what is decided for the same facts. */
+/** Increment the version whenever the same facts lead to a different plan. */
 export const planner = { name: asking.engine, version: 1, resource: mysqlRestoreResource, plan };

@@ -8,7 +8,7 @@ import { observedStatus } from '../../../reconciler/status.ts';
 import { oracleApi } from '../resource.ts';
 import { mysqlBackupResource, mysqlBackupSpec } from './backup.ts';
 
-/** BackupSchedule, as users of Oracle's archived operator know it: it creates a Backup whenever one is due. Pure. */
+/** The BackupSchedule kind of Oracle's archived operator. Creates a Backup whenever one is due. Pure. */
 
 const scheduleSpec = z.object({
   schedule: schedule.describe('Backup schedule in cron format, in UTC.'),
@@ -39,7 +39,7 @@ export const scheduleResource = {
   ],
 } satisfies ResourceDefinition;
 
-/** The last Backup that it has created, and by which generation of its spec. */
+/** The last Backup created, and the spec generation that it came from. */
 export const scheduleNotes = z.object({ name: z.string(), dueMs: z.number(), generation: z.number() });
 
 type Notes = z.infer<typeof scheduleNotes>;
@@ -47,7 +47,7 @@ type Notes = z.infer<typeof scheduleNotes>;
 export interface ScheduleFacts {
   namespace: string;
   name: string;
-  /** `null`: it is gone. */
+  /** `null` if deleted. */
   resource: {
     uid: string;
     resourceVersion: string;
@@ -55,11 +55,11 @@ export interface ScheduleFacts {
     createdAtMs: number;
     notes: Notes | null;
   } | null;
-  /** How the Backup of the notes is; `null`: there is none. `failure`: why it has failed. */
+  /** The state of the last Backup. `null` if there is none. */
   last: Answer<{ hasEnded: boolean; failure?: string } | null>;
 }
 
-/** No event tells it that its Backup has ended. In milliseconds. */
+/** Polling interval: no event tells the schedule that its Backup has finished. */
 const askAgainMs = 5000;
 
 function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: number): Plan {
@@ -67,7 +67,7 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
   if (!spec || !resource)
     return {
       reason: 'Gone',
-      message: 'the resource is gone; its backups stay',
+      message: 'the resource was deleted; its backups are retained',
       steps: [],
       status: undefined,
     };
@@ -77,21 +77,23 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
   const timing = { schedule: spec.schedule, timeZone: 'UTC' };
   const [dueMs = 0] = dueTimesMs(timing, nowMs);
   const status = statusOf(notes, last.value, dueMs);
-  // Were more created while a cluster is away, they would all copy it at once when it is back. One of a mistyped spec may wait for ever.
+  // Backups queued during an outage would all run at once afterwards. A spec change lifts the limit, because a Backup
+  // with a mistyped spec may wait forever.
   if (last.value?.hasEnded === false && notes?.generation === generation) {
-    const message = `${notes.name} has not ended yet: no other backup begins beside it`;
+    const message = `${notes.name} has not finished; not starting another backup`;
     return { reason: 'BackupUnderWay', message, steps: [], status, requeueAfterMs: askAgainMs };
   }
   if (dueMs <= (notes?.dueMs ?? createdAtMs)) {
     const dueAtMs = cronOf(timing)?.nextRun(new Date(nowMs))?.getTime();
-    if (dueAtMs === undefined) return { reason: 'NotDue', message: 'no more is due', steps: [], status };
+    if (dueAtMs === undefined)
+      return { reason: 'NotDue', message: 'no further backup is scheduled', steps: [], status };
     const message = `the next backup is due at ${isoSeconds(dueAtMs)}`;
     return { reason: 'NotDue', message, steps: [], status, dueAtMs };
   }
   const { scheduledMember: _, ...template } = spec.backupTemplate;
   const object = requestFor(mysqlBackupResource, { namespace: facts.namespace, name }, dueMs, template);
   const subject = object.metadata.name;
-  const why = `a backup is due since ${isoSeconds(dueMs)}`;
+  const why = `a backup was due at ${isoSeconds(dueMs)}`;
   const noted: RecordNotes<Notes> = { uid, resourceVersion, notes: { name: subject, dueMs, generation } };
   return {
     reason: 'Due',
@@ -99,7 +101,7 @@ function plan(spec: ScheduleSpec | undefined, facts: ScheduleFacts, nowMs: numbe
     status,
     steps: [
       { step: 'createRequest', subject, why, args: { object } satisfies CreateRequest },
-      { step: 'recordNotes', why: `${why}: noted that it was asked for`, args: noted },
+      { step: 'recordNotes', why: `${why}: recording that it was requested`, args: noted },
     ],
   };
 }
@@ -113,15 +115,15 @@ function statusOf(
     conditions: [{ type: 'BackedUp', status, reason, message }],
     ...(notes && { lastBackup: isoSeconds(notes.dueMs) }),
   });
-  if (!notes) return said('False', 'NoneYet', 'the first backup is still to come');
+  if (!notes) return said('False', 'NoneYet', 'no backup has run yet');
   if (!last) return said('Unknown', 'Deleted', `${notes.name} was deleted`);
   if (!last.hasEnded && dueMs > notes.dueMs)
-    return said('False', 'Overdue', `${notes.name} has still not ended, and the next one is due`);
-  if (!last.hasEnded) return said('Unknown', 'UnderWay', `${notes.name} has not ended yet`);
+    return said('False', 'Overdue', `${notes.name} has not finished, and the next backup is due`);
+  if (!last.hasEnded) return said('Unknown', 'UnderWay', `${notes.name} has not finished`);
   return last.failure === undefined
     ? said('True', 'Complete', `${notes.name} is complete`)
     : said('False', 'Failed', `${notes.name}: ${last.failure}`);
 }
 
-/** Raise the version with every change of what is decided for the same facts. */
+/** Increment the version whenever the same facts lead to a different plan. */
 export const planner = { name: 'mysqlbackupschedule', version: 1, resource: scheduleResource, plan };

@@ -1,12 +1,12 @@
 import type { AccessFact } from '../../../members/auth/users.ts';
 import type { Disk, Process } from '../../../members/simulator/node.ts';
 
-/** What a server and its group are in the likeness of MySQL. */
+/** The state of a simulated MySQL server and its group. */
 
-/** What a server keeps on its volume. */
+/** Persisted on the volume. */
 export interface Data {
   id: string;
-  /** The numbers of the writes that it has. */
+  /** Write IDs. */
   writes: number[];
   /** The newest version that has run on it. */
   version: string;
@@ -14,10 +14,10 @@ export interface Data {
 }
 
 export interface Group {
-  /** By name, in the order in which they joined, with the number of ticks that each was not heard for. */
+  /** How long each member has been unreachable, in join order. */
   silentTicks: Map<string, number>;
   primary: string;
-  /** Every member takes writes. Those of `primary` stand for all. */
+  /** Only the writes of `primary` are simulated. */
   isMultiPrimary?: boolean;
 }
 
@@ -25,9 +25,9 @@ export interface Server {
   process: Process;
   data: Data;
   group: Group | undefined;
-  /** What it has got of its group, and not on its disk yet. */
+  /** Received from the group, but not on disk yet. */
   received: number[];
-  /** For so many ticks it is getting its data. */
+  /** Ticks of distributed recovery left. */
   recovering: number;
 }
 
@@ -35,6 +35,6 @@ export const dataOf = (disk: Disk): Data | undefined => disk['data'] as Data | u
 
 export const versionOf = ({ image }: Process): string => image.split(':').at(-1) ?? '';
 
-/** As MySQL writes it. */
+/** Formats the writes as a GTID set. */
 export const setOf = (writes: number[]): string =>
   writes.length === 0 ? '' : `group:${writes.toSorted((a, b) => a - b).join(':')}`;

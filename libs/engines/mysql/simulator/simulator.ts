@@ -10,28 +10,28 @@ import { skippedLts } from '../upgrade-path.ts';
 import { type Data, dataOf, type Group, type Server, setOf, versionOf } from './server.ts';
 
 /**
- * Group replication in small, for simulated worlds: who is in which group, who leads it, and what becomes of writes. Clients write all
- * the time to every server that takes it, and know what was confirmed.
+ * Simulates Group Replication: membership, elections and commits. Clients write continuously to every server that
+ * accepts writes, and track which were acknowledged.
  */
 
 export interface MysqlLikeness extends FamiliarLikeness<MysqlSaid> {
   connect: Connect;
-  /** Confirmed writes that a primary lacks, and groups that both take writes. */
+  /** Acknowledged writes missing from a primary, and split brains. */
   violations(): string[];
-  /** So many members are in one group that takes writes. */
+  /** Whether this many members are in one writable group. */
   isWhole(members: number): boolean;
-  /** Whether this is true of the server that takes writes. */
+  /** Tests the primary's users and databases. */
   hasAccess(is: (access: AccessFact) => boolean): boolean;
 }
 
 interface Surroundings {
-  /** What the volumes keep that are there to stay. */
+  /** The contents of the volumes that are not being deleted. */
   disks?(): Map<string, Disk>;
-  /** Whether clients come. */
+  /** Whether clients are writing. */
   isOpen?(): boolean;
 }
 
-/** A group waits for so many ticks until it goes on without a member. */
+/** The time until an unreachable member is expelled. */
 const patienceTicks = 4;
 
 /** Some of the variables that a server reads only when it starts. */
@@ -50,12 +50,12 @@ export function mysqlLikeness({
   const all = () => [...servers.values()];
   const isUp = ({ process }: Server) => process.frozenTicks === 0;
   const membersOf = (group: Group) => [...group.silentTicks.keys()];
-  /** Those that hear each other. One that was started again is in no group. */
+  /** The reachable members. A restarted member is in no group. */
   const heardIn = (group: Group) => all().filter((each) => each.group === group && isUp(each));
   const hasMajority = (group: Group) => heardIn(group).length * 2 > group.silentTicks.size;
   const groups = () => [...new Set(all().flatMap(({ group }) => group ?? []))];
 
-  /** The lowest version leads, and of these the first that joined. */
+  /** The lowest version wins, then the earliest to join. */
   function elect(group: Group): void {
     const heard = heardIn(group).filter(({ recovering }) => recovering === 0);
     const isThere = heard.some(({ process }) => process.name === group.primary);
@@ -81,7 +81,7 @@ export function mysqlLikeness({
 
   const onlineIn = (group: Group) => heardIn(group).filter(({ recovering }) => recovering === 0);
 
-  /** Whoever hears the others gets what any of them has got. */
+  /** Reachable members get every write that any of them has. */
   function spread(group: Group): void {
     const online = onlineIn(group);
     const known = [...new Set(online.flatMap(({ data, received }) => [...data.writes, ...received]))];
@@ -107,7 +107,7 @@ export function mysqlLikeness({
     const isCopied = server.data.writes.length === 0;
     server.data.writes = [...new Set([...server.data.writes, ...primary.data.writes])];
     server.data.access = structuredClone(primary.data.access);
-    // After a copy of all files it is started again, and in no group.
+    // After a clone, the member restarts outside the group.
     if (isCopied && server.data.writes.length > 0) remove(group, server.process.name);
   }
 
@@ -115,14 +115,14 @@ export function mysqlLikeness({
     const taking = groups().filter(
       (group) => hasMajority(group) && servers.get(group.primary)?.group === group,
     );
-    if (taking.length > 1) violations.push(`${taking.length} groups take writes`);
+    if (taking.length > 1) violations.push(`${taking.length} groups accept writes`);
     for (const group of taking) {
       const primary = servers.get(group.primary);
       if (!primary || !isUp(primary)) continue;
       const number = ++given;
       primary.data.writes.push(number);
       const replicas = onlineIn(group).filter((each) => each !== primary);
-      // Now and then one of them has it on its disk a moment later.
+      // Occasionally a replica persists the write late.
       for (const [index, { data, received }] of replicas.entries())
         ((number + index) % 3 === 0 ? received : data.writes).push(number);
       confirmed.add(number);
@@ -134,11 +134,11 @@ export function mysqlLikeness({
     const has = new Set(writes);
     const kept = new Set([...disks().values()].flatMap((disk) => dataOf(disk)?.writes ?? []));
     const missing = [...confirmed].filter((number) => !has.has(number));
-    // What no volume has any more is nobody's fault, and not to be found again.
+    // A write that is on no surviving volume is unrecoverable, and not a violation.
     for (const number of missing) confirmed.delete(number);
     const lost = missing.filter((number) => kept.has(number));
     if (lost.length > 0)
-      violations.push(`${name} takes writes without the confirmed ones ${lost.join(', ')}`);
+      violations.push(`${name} accepts writes but lacks the acknowledged writes ${lost.join(', ')}`);
   }
 
   function factOf({ data, group, process, recovering }: Server): ServerFact {
@@ -204,12 +204,13 @@ export function mysqlLikeness({
       async handOver(id) {
         const { group } = await at();
         const heir = all().find(({ data }) => data.id === id);
-        if (!group || heir?.group !== group) throw mysqlError('MYSQL_REFUSED', 'it is not in the group');
+        if (!group || heir?.group !== group)
+          throw mysqlError('MYSQL_REFUSED', 'the candidate is not in the group');
         group.primary = heir.process.name;
       },
       async changeMode(isMultiPrimary) {
         const { group, process } = await at();
-        if (!group) throw mysqlError('MYSQL_REFUSED', 'it is in no group');
+        if (!group) throw mysqlError('MYSQL_REFUSED', 'the member is not in a group');
         spread(group);
         Object.assign(group, { isMultiPrimary, primary: process.name });
       },
@@ -282,7 +283,7 @@ export function mysqlLikeness({
     },
   };
 
-  /** That of the others that were in it when they were observed. */
+  /** The group shared with the observed peers. */
   function groupAsSaid(peers: Peer[]): Group {
     const isMember = (group: Group) => peers.some(({ name }) => group.silentTicks.has(name));
     return (

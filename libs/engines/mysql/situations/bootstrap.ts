@@ -9,9 +9,9 @@ import { isServing } from '../facts.ts';
 import { beginGroup, joinGroup, leaderWith } from '../steps/plan.ts';
 import { isLiving, type World } from '../topology.ts';
 
-/** How a cluster begins, and how members come. */
+/** Bootstrap, scale-out and joining. */
 
-/** Only one begins a group. All others join it, and get its data. */
+/** Only one member bootstraps the group. The others join it. */
 export const notBegun = notBegunWith<World>(() => 1);
 
 export const forming: Situation<World> = {
@@ -23,22 +23,22 @@ export const forming: Situation<World> = {
     const name = memberName(cluster.name, number);
     const first = servers.find((server) => server.number === number);
     if (!first?.pod) {
-      const why = 'the cluster begins with it';
-      return { message: `${name} is started: ${why}`, steps: createMember(world, number, undefined, why) };
+      const why = 'it bootstraps the cluster';
+      return { message: `starting ${name}: ${why}`, steps: createMember(world, number, undefined, why) };
     }
     const services = mendUnformed(world);
     if (!isLiving(first) || first.said.isBusy)
       return {
-        message: `waiting until ${name} answers`,
+        message: `waiting for ${name} to respond`,
         about: [name],
         steps: services,
         requeueAfterMs: 500,
       };
     if (!isServing(first.said)) {
-      const why = `${name} begins the group`;
+      const why = `bootstrapping the group on ${name}`;
       return { message: why, steps: [...services, beginGroup(world, first, [], why)], requeueAfterMs: 200 };
     }
-    const why = `${name} takes writes: the cluster has formed`;
+    const why = `${name} accepts writes: the cluster is bootstrapped`;
     return {
       message: why,
       steps: [
@@ -50,7 +50,7 @@ export const forming: Situation<World> = {
   },
 };
 
-/** Their pods come all at once, and then they join one after another. */
+/** Pods are created at once, and then join one at a time. */
 export const growing: Situation<World> = {
   reason: 'Growing',
   decide(world) {
@@ -71,10 +71,10 @@ export const growing: Situation<World> = {
   },
 };
 
-/** For so long one member tries to join, until it is the turn of another one, in milliseconds. */
+/** How long one member may try to join before the next one is tried. */
 const turnMs = 20_000;
 
-/** One at a time: each may copy all data of another one. Whoever cannot join does not keep the others out. */
+/** One at a time, because each may clone a donor. A member that cannot join does not block the others. */
 export const joining: Situation<World> = {
   reason: 'MemberJoining',
   decide(world) {
@@ -83,18 +83,18 @@ export const joining: Situation<World> = {
     const living = servers.filter(isLiving);
     if (living.some(({ said }) => said.isBusy || said.state === 'recovering')) return undefined;
     const isSurplus = servers.length > template.members;
-    // Whoever has data has less to get.
+    // Members with data go first: they have less to recover.
     const able = living
       .filter(({ said }) => said.state === 'offline')
-      // A process that is about to end would be missed by the group, which may need it for its majority.
+      // A terminating member would become unreachable, which could cost the group its majority.
       .filter(({ pod }) => !isEnding(pod))
       .filter(({ said }) => said.has !== '' || !isSurplus)
-      // While the group still waits for the process that it was before, nobody knows whether it keeps its majority.
+      // Until the member's previous incarnation is expelled, the group may still lose its majority.
       .filter(({ name }) => !primary.said.group.some((peer) => peer.name === name))
       .sort((a, b) => Number(a.said.has === '') - Number(b.said.has === ''));
     const server = able[Math.floor(world.nowMs / turnMs) % able.length];
     if (!server) return undefined;
-    const why = `${server.name}: joins the group of ${primary.name}${server.said.has === '' ? ', and copies its data' : ''}`;
+    const why = `${server.name}: joining the group of ${primary.name}${server.said.has === '' ? ' and copying its data' : ''}`;
     return { message: why, steps: [joinGroup(world, server, primary, why)], requeueAfterMs: 500 };
   },
 };

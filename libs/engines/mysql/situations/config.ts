@@ -8,9 +8,9 @@ import type { ChangeMode } from '../steps/index.ts';
 import { processOf } from '../steps/plan.ts';
 import type { World } from '../topology.ts';
 
-/** Members get what `my.cnf` says, and the group gets the mode that the spec asks for. */
+/** Applies `my.cnf` and the group's primary mode. */
 
-/** `spec.config` with the lines of its ConfigMap, so that both are noted when they work, and rolled back together. */
+/** `spec.config` with its ConfigMap's lines, so that both are recorded as working and rolled back together. */
 type Config = MysqlSpec['config'] & { lines?: string[] };
 
 export function withLines(spec: MysqlSpec, { settings }: MysqlFacts): MysqlSpec {
@@ -19,7 +19,7 @@ export function withLines(spec: MysqlSpec, { settings }: MysqlFacts): MysqlSpec 
   return { ...spec, config };
 }
 
-/** With those lines. While the ConfigMap cannot be read, members keep what they have. */
+/** Adds the ConfigMap's lines. While it is unreadable, members keep their settings. */
 export function templateOf({ template, spec, facts, pods }: AnyWorld<MysqlSpec, MysqlSaid>): Template {
   const { settings }: MysqlFacts = facts;
   if (!spec.config || !template.config) return template;
@@ -30,34 +30,35 @@ export function templateOf({ template, spec, facts, pods }: AnyWorld<MysqlSpec, 
   return { ...template, config: { ...template.config, text } };
 }
 
-/** No member starts without it, so none is ended. */
+/** No member can start without the ConfigMap, so none is stopped. */
 export const settingsMissing: Situation<World> = {
   reason: 'SettingsMissing',
   decide({ spec, facts: { settings } }) {
     if (!settings || (settings.ok && settings.value)) return undefined;
-    if (!settings.ok) return { message: `could not read: ${settings.error}`, requeueAfterMs: 2000 };
-    const evidence = `there is no ConfigMap ${spec.config?.name} with an entry "my.cnf"`;
-    const rule = 'a member starts only with the settings that the spec names';
-    const blocked = { rule, evidence, action: 'create it, or name another one in spec.config' };
+    if (!settings.ok)
+      return { message: `cannot read the ConfigMap: ${settings.error}`, requeueAfterMs: 2000 };
+    const evidence = `there is no ConfigMap ${spec.config?.name} with the key "my.cnf"`;
+    const rule = 'a member starts only with the settings from spec.config';
+    const blocked = { rule, evidence, action: 'create the ConfigMap, or set spec.config to another one' };
     return { message: evidence, blocked, requeueAfterMs: 2000 };
   },
 };
 
-/** While they are missing, a member that is made again would not start. */
+/** A recreated member would not start while the ConfigMap is missing. */
 export const withSettings = ({ reason, decide }: Situation): Situation<World> => ({
   reason,
   decide: (world) => (settingsMissing.decide(world) ? undefined : decide(world)),
 });
 
-/** A pod notes with which settings it was made. So the first ones wait for them. */
+/** A pod records the settings that it was created with, so the first pods wait for them. */
 export const settingsAwaited: Situation<World> = {
   reason: settingsMissing.reason,
   decide: (world) => (world.pods.length === 0 ? settingsMissing.decide(world) : undefined),
 };
 
 /**
- * The primary first: the others get the passwords from it. A server says which settings need a restart. Its pod notes that, and
- * `rolling` makes it again.
+ * The primary goes first, because the passwords replicate from it. If a setting needs a restart, the pod records that
+ * and `rolling` recreates it.
  */
 export const settingsTaken: Situation<World> = {
   reason: configTaken.reason,
@@ -74,13 +75,13 @@ export const settingsTaken: Situation<World> = {
   },
 };
 
-/** The group changes it while it serves, once all its members are there and of one version. */
+/** The mode changes online, once all members are present and on the same version. */
 export const modeChanged: Situation<World> = {
   reason: 'ModeChanged',
   decide({ spec, primary }) {
     const isMultiPrimary = spec.multiMaster === true;
     if (!primary || primary.said.isMultiPrimary === isMultiPrimary) return undefined;
-    const why = `${isMultiPrimary ? 'every member' : `${primary.name} alone`} takes writes, because spec.multiMaster changed`;
+    const why = `switching to ${isMultiPrimary ? 'multi-primary mode' : `single-primary mode on ${primary.name}`}, because spec.multiMaster changed`;
     const args: ChangeMode = { ...processOf(primary), isMultiPrimary };
     const step = { step: 'changeMode', subject: primary.name, why, args };
     return { message: why, steps: [step], requeueAfterMs: 500 };

@@ -21,9 +21,9 @@ import {
 } from '../topology.ts';
 
 /**
- * No group takes writes any more: all its members were down at once, or more than half of them. Those that are started again do not
- * find back to a group that has lost its majority. So whoever is left in it leaves, and when everybody is known to be in no group,
- * the one that has the data of all others begins it again. The others join it.
+ * Recovery from a full outage or a lost majority. Restarted members cannot rejoin a group without a majority, so the
+ * remaining members leave it. Once every member is known to be offline, the one whose GTID set contains all the others
+ * bootstraps a new group, and the others join.
  */
 export const groupLost: Situation<World> = {
   reason: 'GroupLost',
@@ -41,7 +41,10 @@ export const groupLost: Situation<World> = {
   },
 };
 
-/** Both may have confirmed writes. Quorate never begins a second group, so a person has, and knows which one is to stay. */
+/**
+ * Split brain: both groups may have acknowledged writes. Quorate never bootstraps a second group, so a user did, and
+ * must choose.
+ */
 export const groupsApart: Situation<World> = {
   reason: 'GroupsApart',
   decide({ group }) {
@@ -50,34 +53,35 @@ export const groupsApart: Situation<World> = {
     const one = group.find(apart);
     const other = one && apart(one);
     if (!other) return undefined;
-    const evidence = `${one.name} and ${other.name} are in groups of their own, and both may take writes`;
+    const evidence = `split brain: ${one.name} and ${other.name} are in separate groups, and both may accept writes`;
     return {
       message: evidence,
       about: [one.name, other.name],
       blocked: {
-        rule: 'no group ends by itself that may have confirmed writes',
+        rule: 'a group that may have acknowledged writes is never stopped automatically',
         evidence,
-        action: `compare their gtid_executed, save what only one of them has, and end its group there: STOP GROUP_REPLICATION`,
+        action:
+          'compare their gtid_executed, save the transactions unique to the group that you discard, and run STOP GROUP_REPLICATION there',
       },
       requeueAfterMs: 5000,
     };
   },
 };
 
-/** For so long a member may be kept from starting until a person is told, in milliseconds. */
+/** How long a member may fail to start before the cluster is reported as blocked. */
 const patienceMs = 30_000;
 
-/** Any of these may be in a group of its own, or have writes that no other has. */
+/** An unresponsive member may be in its own group, or have writes that no other member has. */
 function awaited(world: World, silent: Server[]): Decided {
   const { steps = [] } = returning.decide(world) ?? correctingDown.decide(world) ?? {};
-  const message = `no majority of the group answers: waiting for ${namesOf(silent)}`;
+  const message = `the group has no reachable majority: waiting for ${namesOf(silent)}`;
   const isStuck = ({ hindrance }: PodFact) =>
     hindrance?.runsSinceMs === null && world.nowMs - hindrance.sinceMs > patienceMs;
   const stuck = silent.filter(({ pod }) => pod && (isStuck(pod) || isNodeLost(world, pod)));
   const blocked: Blocked = {
-    rule: 'a group begins again only when all that have its data are known to be in none',
+    rule: 'the group is bootstrapped again only when every member with data is known to be outside any group',
     evidence: `${namesOf(stuck)} cannot start or be reached`,
-    action: `bring it back; or, if its data is lost for good, delete its claim and its pod: kubectl delete pvc,pod ${stuck[0]?.name}`,
+    action: `bring the member back; or, if its data is permanently lost, delete its PVC and pod: kubectl delete pvc,pod ${stuck[0]?.name}`,
   };
   return {
     message,
@@ -93,14 +97,17 @@ function isNodeLost({ facts }: World, { nodeName }: PodFact): boolean {
   return node?.ok === true && node.value?.ready !== true;
 }
 
-/** Only where one that they miss is out of the group for certain, or none of them has all data. Else they may hear each other again in a moment. */
+/**
+ * Dissolves the group only if an unreachable member has certainly left, or all members are RECOVERING. Otherwise the
+ * partition may heal.
+ */
 function dissolved(living: Living[], left: Living[]): Decided {
   const isOut = (name: string) => !left.some((server) => server.name === name);
   const missing = left.flatMap(({ said }) => said.group.filter(({ isHeard }) => !isHeard));
   const isWithoutData = left.every(({ said }) => said.state === 'recovering');
   if (!isWithoutData && !missing.some(({ name }) => isOut(name)))
-    return { message: `${namesOf(left)} do not hear each other`, about: [], requeueAfterMs: 1000 };
-  const why = `${namesOf(left)}: the majority of the group is lost, and all ${living.length} members are known: it ends`;
+    return { message: `${namesOf(left)} cannot reach each other`, about: [], requeueAfterMs: 1000 };
+  const why = `${namesOf(left)}: leaving the group, which has lost its majority; all ${living.length} members are accounted for`;
   return {
     message: why,
     steps: left.map((server) => leaveGroup(server, true, why)),
@@ -112,29 +119,29 @@ function begunAgain(world: World, living: Living[]): Decided | undefined {
   const { notes } = world;
   const { leader } = notes ?? {};
   const noted = { ...leader?.followers, ...(leader && { [leader.name]: leader.claim }) };
-  // Whoever has never been in the group has nothing, or only old data.
+  // A member that was never in the group has stale data or none.
   const isCurrent = ({ name, claim, pod }: Living) =>
     noted[name] === (claim?.uid ?? '') || pod.role === roles.primary;
   const best = living.find(({ said }) =>
     living.every((other) => includes(said.has ?? '', other.said.has ?? '')),
   );
   if (best && living.some(isCurrent)) {
-    const why = `${best.name} begins the group again: it has all that the others have`;
+    const why = `bootstrapping the group again on ${best.name}, which has every transaction of the other members`;
     const others = living.filter((server) => server !== best);
     return { message: why, steps: [beginGroup(world, best, others, why)], requeueAfterMs: 200 };
   }
   const names = namesOf(living);
   const blocked: Blocked = best
     ? {
-        rule: 'a cluster never goes on with old data by itself',
-        evidence: `${names}: nobody knows them to have had all data when the group was lost`,
-        action: `restore a backup; or go on with what ${best.name} has: kubectl label pod ${best.name} ${labels.role}=${roles.primary} --overwrite`,
+        rule: 'a cluster never resumes from stale data automatically',
+        evidence: `${names}: not known to have been up to date when the group was lost`,
+        action: `restore a backup; or continue with the data of ${best.name}: kubectl label pod ${best.name} ${labels.role}=${roles.primary} --overwrite`,
       }
     : {
-        rule: 'no transaction is given up by itself',
-        evidence: `${names}: none has the transactions of all others`,
+        rule: 'transactions are never discarded automatically',
+        evidence: `${names}: the GTID sets have diverged, and none contains all the others`,
         action:
-          'compare their gtid_executed, and save what you need. Then delete the claim and the pod of each that is to be given up',
+          'compare their gtid_executed, and save what you need. Then delete the PVC and pod of each member to discard',
       };
   return { message: blocked.evidence, about: [], blocked, requeueAfterMs: 5000 };
 }

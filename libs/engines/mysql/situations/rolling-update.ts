@@ -5,26 +5,26 @@ import { deleteClaim, deletePod } from '../../../members/steps/plan.ts';
 import { handOver, leaveGroup } from '../steps/plan.ts';
 import { isLiving, type Living, type World } from '../topology.ts';
 
-/** Members are brought to another version or to a changed spec, one after another; and they leave. */
+/** Rolling updates and scale-in. */
 
-/** Whatever else is to be done waits until every member is in the group. */
+/** Later situations wait until every member is in the group. */
 export const unready: Situation<World> = {
   reason: 'MembersNotReady',
   decide({ servers, group, pods, primary }) {
     const away = servers.filter((server) => !group.some(({ name }) => name === server.name));
     const names = [...away, ...pods.filter((pod) => !pod.ready || pod.deleting)].map(({ name }) => name);
-    // One that is gone counts until the group is sure of it.
+    // A lost member counts until the group has expelled it.
     const unheard = group.flatMap(({ said }) => said.group.filter(({ isOnline }) => !isOnline));
     if (names.length + unheard.length === 0 && primary) return undefined;
     const who = [...new Set([...names, ...unheard.map(({ name }) => name)])].sort();
     const trouble = pods.flatMap(({ name, trouble: said }) => (said ? [`${name}: ${said}`] : []));
-    const why = primary ? `waiting for ${who.join(', ')}` : 'waiting until the group has a primary';
+    const why = primary ? `waiting for ${who.join(', ')}` : 'waiting for the group to elect a primary';
     const because = trouble.length > 0 ? ` (${trouble.join('; ')})` : '';
     return { message: `${why}${because}`, about: who, requeueAfterMs: primary ? 1000 : 300 };
   },
 };
 
-/** The primary last. It hands over before, so that writes pause for a moment only. */
+/** The primary goes last, after a switchover, so that writes pause only briefly. */
 export const rolling: Situation<World> = {
   reason: 'Rolling',
   decide(world) {
@@ -36,18 +36,18 @@ export const rolling: Situation<World> = {
       if (!renewal) continue;
       const { because } = renewal;
       if (renewal.by === 'resources') {
-        const why = `${server.name}: gets other resources, because ${because}`;
+        const why = `${server.name}: resizing, because ${because}`;
         return { message: why, steps: [renew(world, server.pod, renewal, why)], requeueAfterMs: 500 };
       }
       const heir = server === primary && !primary.said.isMultiPrimary && heirOf(primary, replicas);
       if (heir) {
-        const why = `${server.name} hands over to ${heir.name}, because ${because}`;
+        const why = `switchover from ${server.name} to ${heir.name}, because ${because}`;
         return { message: why, steps: [handOver(server, heir, why)], requeueAfterMs: 100 };
       }
       const blocked = replicas.length === 0 && lossBy(world, server.pod, renewal);
       if (blocked)
         return { message: blocked.evidence, about: [server.name], blocked, requeueAfterMs: 10_000 };
-      const why = `${server.name}: updated, because ${because}`;
+      const why = `${server.name}: updating, because ${because}`;
       return {
         message: why,
         steps: [leaveGroup(server, false, why), renew(world, server.pod, renewal, why)],
@@ -58,13 +58,16 @@ export const rolling: Situation<World> = {
   },
 };
 
-/** A group lets only a member of its lowest version lead. Without one the primary leaves, and the group elects another. */
+/**
+ * Only a member on the group's lowest version can be primary. Without a candidate, the primary leaves and the group
+ * elects one.
+ */
 export const heirOf = (primary: Living, replicas: Living[]): Living | undefined =>
   replicas.find(({ said }) => compareVersions(said.version, primary.said.version) <= 0);
 
 /**
- * Whoever is in no group goes first. A group goes on only with all that was confirmed, and one that has more does not get as far as
- * this: `joining` comes before, and it cannot join.
+ * Members outside the group go first. That is safe: the group has every acknowledged write, and a member with errant
+ * transactions gets stuck earlier, in `joining`.
  */
 export const leaving: Situation<World> = {
   reason: 'Leaving',
@@ -75,7 +78,7 @@ export const leaving: Situation<World> = {
     const [server] = servers
       .filter(({ name }) => name !== primary.name)
       .sort((a, b) => Number(isIn(a)) - Number(isIn(b)) || b.number - a.number);
-    // One at a time, and none of those that serve while the group misses another one.
+    // One at a time, and no ONLINE member while the group is missing another.
     if (!server || pods.some((pod) => pod !== server.pod && pod.deleting)) return undefined;
     const isWhole = group.every(
       ({ said, pod: of }) => of.ready && said.group.every(({ isOnline }) => isOnline),

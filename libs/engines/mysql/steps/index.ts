@@ -8,9 +8,9 @@ import { changeBetween, takenBut } from '../config.ts';
 import { mysqlError } from '../errors.ts';
 import { isAlive, isServing, type ServerFact } from '../facts.ts';
 
-/** Steps on the servers themselves. Each looks at them again before it does anything. */
+/** Steps that act on the servers. Each rechecks its preconditions first. */
 
-/** The server that was seen, and where. */
+/** Identifies the observed server. */
 export interface Process {
   name: string;
   ip: string;
@@ -18,7 +18,7 @@ export interface Process {
 }
 
 export interface BeginGroup extends Process {
-  /** The transactions that it had when it was chosen. */
+  /** The member's GTID set when it was chosen. */
   has: string;
   /** None of them may be in a group. */
   others: Process[];
@@ -27,12 +27,12 @@ export interface BeginGroup extends Process {
 
 export interface JoinGroup extends Process {
   primary: Process;
-  /** Where it finds the group: `host:port` of its members. */
+  /** `host:port` of the group's members. */
   seeds: string[];
 }
 
 export interface LeaveGroup extends Process {
-  /** Only where it has lost its majority. */
+  /** Leave only if the group has lost its majority. */
   isLost: boolean;
 }
 
@@ -47,14 +47,13 @@ export interface ChangeMode extends Process {
 const moved = (detail: string): StepOutcome => ({ outcome: 'moved', detail });
 const done: StepOutcome = { outcome: 'done' };
 
-/** How long a server may take to answer, in milliseconds. */
 const timeoutMs = 5000;
 
 export function mysqlSteps(
   connect: Connect,
   passwordsOf: (ip: string) => Passwords | undefined,
 ): Record<string, StepAction> {
-  /** Runs where the very server that was seen is there. */
+  /** Runs only if the observed server is still at this address. */
   async function at(
     { ip, id }: Process,
     { signal }: Pick<ActContext, 'signal'>,
@@ -63,7 +62,7 @@ export function mysqlSteps(
     const server = connect(ip, { timeoutMs, signal });
     try {
       const said = await server.look();
-      return said.id === id ? await run(server, said) : moved('another server is there by now');
+      return said.id === id ? await run(server, said) : moved('a different server now has this address');
     } finally {
       server.close();
     }
@@ -86,15 +85,15 @@ export function mysqlSteps(
     async beginGroup({ has, others, isMultiPrimary, ...args }: BeginGroup, context) {
       for (const other of others) {
         const { outcome } = await at(other, context, async (_server, { state, isBusy }) =>
-          state === 'offline' && !isBusy ? done : moved('it is in a group'),
+          state === 'offline' && !isBusy ? done : moved('the member is in a group'),
         );
-        if (outcome === 'moved') return moved(`${other.name} is in a group by now, or is another server`);
+        if (outcome === 'moved') return moved(`${other.name} has joined a group or was replaced`);
       }
       return at(args, context, async (server, said) => {
-        if (said.isBusy) return moved('it joins a group already');
-        // A worker may have been cut off in the middle.
-        if (said.state !== 'offline' && !said.isBeginning) return moved('it is in a group by now');
-        if (said.state === 'offline' && said.has !== has) return moved('it has other data by now');
+        if (said.isBusy) return moved('the member is already joining a group');
+        // An earlier bootstrap may have been interrupted.
+        if (said.state !== 'offline' && !said.isBeginning) return moved('the member has joined a group');
+        if (said.state === 'offline' && said.has !== has) return moved('the GTID set has changed');
         await server.begin(isMultiPrimary);
         return done;
       });
@@ -103,9 +102,9 @@ export function mysqlSteps(
     joinGroup: ({ primary, seeds, ...args }: JoinGroup, context) =>
       at(primary, context, async (leader, { isPrimary, ...leading }) => {
         if (!isPrimary || !isServing({ isPrimary, ...leading }))
-          return moved(`${primary.name} does not lead any more`);
+          return moved(`${primary.name} is no longer primary`);
         return at(args, context, async (server, { state, isBusy, has }) => {
-          if (state !== 'offline' || isBusy) return moved('it joins already');
+          if (state !== 'offline' || isBusy) return moved('the member is already joining');
           const extra = await leader.lacks(has ?? '');
           if (extra !== '') throw mysqlError('MYSQL_DIVERGED', `${args.name}: ${extra}`);
           await server.join(seeds, has === '', leading.isMultiPrimary);
@@ -115,31 +114,32 @@ export function mysqlSteps(
 
     leaveGroup: ({ isLost, ...args }: LeaveGroup, context) =>
       at(args, context, async (server, said) => {
-        if (said.state === 'offline') return { outcome: 'nothing', detail: 'it is in none' };
+        if (said.state === 'offline') return { outcome: 'nothing', detail: 'not in a group' };
         if (isLost === isAlive(said))
-          return moved(isLost ? 'it hears the majority again' : 'it has lost its majority');
-        return (await server.leave()) ? done : moved('it is about to leave');
+          return moved(isLost ? 'the group has regained its majority' : 'the group has lost its majority');
+        return (await server.leave()) ? done : moved('the member is still leaving');
       }),
 
     handOver: ({ heir, ...args }: HandOver, context) =>
       at(args, context, async (server, { isPrimary }) => {
-        if (!isPrimary) return moved('it does not lead any more');
+        if (!isPrimary) return moved('the member is no longer primary');
         await server.handOver(heir.id);
         return done;
       }),
 
     changeMode: ({ isMultiPrimary, ...args }: ChangeMode, context) =>
       at(args, context, async (server, said) => {
-        if (!said.isPrimary) return moved('it does not lead any more');
-        if (said.isMultiPrimary === isMultiPrimary) return { outcome: 'nothing', detail: 'it is so already' };
+        if (!said.isPrimary) return moved('the member is no longer primary');
+        if (said.isMultiPrimary === isMultiPrimary)
+          return { outcome: 'nothing', detail: 'already in this mode' };
         await server.changeMode(isMultiPrimary);
         return done;
       }),
 
     takeEvents: (args: Process, context) =>
       at(args, context, async (server, { isPrimary, areEventsLate }) => {
-        if (!isPrimary) return moved('it does not lead any more');
-        if (!areEventsLate) return { outcome: 'nothing', detail: 'it runs them already' };
+        if (!isPrimary) return moved('the member is no longer primary');
+        if (!areEventsLate) return { outcome: 'nothing', detail: 'the events are already enabled' };
         await server.takeEvents();
         return done;
       }),
@@ -148,7 +148,7 @@ export function mysqlSteps(
       at(args, context, async (server, { isPrimary }) =>
         isPrimary
           ? changeAccess(server, args, passwordsOf(args.ip)?.members ?? '', context)
-          : moved('it does not lead any more'),
+          : moved('the member is no longer primary'),
       ),
   };
 }

@@ -5,11 +5,11 @@ import { clientPort } from '../pod/start.ts';
 import { type Living, namesOf, type Server, type World } from '../topology.ts';
 import type { BeginGroup, HandOver, JoinGroup, LeaveGroup, Process } from './index.ts';
 
-/** Makes the steps of a plan that are about the group. Pure. */
+/** Builds the plan steps for the group. Pure. */
 
 export const processOf = ({ name, pod, said }: Living): Process => ({ name, ip: pod.ip ?? '', id: said.id });
 
-/** `others`: nobody of them may be in a group, or there would be two. */
+/** None of `others` may be in a group, or there would be two. */
 export function beginGroup({ spec }: World, server: Living, others: Living[], why: string): Step {
   const args: BeginGroup = {
     ...processOf(server),
@@ -29,7 +29,7 @@ export function joinGroup({ cluster, group }: World, server: Living, primary: Li
   return { step: 'joinGroup', subject: server.name, why, args };
 }
 
-/** `isLost`: its group has lost its majority, and not for a moment. */
+/** `isLost`: the group has permanently lost its majority. */
 export function leaveGroup(server: Living, isLost: boolean, why: string): Step {
   const args: LeaveGroup = { ...processOf(server), isLost };
   return { step: 'leaveGroup', subject: server.name, why, args };
@@ -42,14 +42,14 @@ export function handOver(primary: Living, heir: Living, why: string): Step {
 
 const uidOf = ({ claim }: Server): string => claim?.uid ?? '';
 
-/** After a failover. They wait for nothing else, and nothing waits for them. */
+/** Needed after a failover. Independent of the other steps. */
 export function takeEvents({ primary }: World): Step[] {
   if (!primary?.said.areEventsLate) return [];
-  const why = 'scheduled events run on the primary';
+  const why = 'enabling scheduled events on the primary';
   return [{ step: 'takeEvents', subject: primary.name, why, args: processOf(primary) }];
 }
 
-/** Who takes writes, and who has them, too, as the notes have it. */
+/** The primary and its up-to-date replicas, as stored. */
 export const leaderWith = (primary: Server, followers: Server[]): NonNullable<Notes['leader']> => ({
   name: primary.name,
   claim: uidOf(primary),
@@ -57,8 +57,8 @@ export const leaderWith = (primary: Server, followers: Server[]): NonNullable<No
 });
 
 /**
- * Notes who has the data: after the loss of all, one of them begins again, and nobody whose data is older. Whoever does not answer
- * counts until the group has gone on without it.
+ * Records which members are up to date, so that no stale member bootstraps the group after a full outage. An
+ * unreachable member counts until it is expelled.
  */
 export function noteGroup(world: World): Step[] {
   const { notes, servers, primary } = world;
@@ -71,6 +71,6 @@ export function noteGroup(world: World): Step[] {
   const followers = servers.filter((server) => server !== primary && isIn(server));
   const leader = leaderWith(primary, followers);
   if (isDeepStrictEqual(notes.leader, leader)) return [];
-  const why = `${namesOf([primary, ...followers])}: have the data, and ${primary.name} leads`;
+  const why = `recording primary ${primary.name} and the up-to-date members ${namesOf([primary, ...followers])}`;
   return [recordNotes(world, { ...notes, leader }, why)];
 }
