@@ -11,7 +11,7 @@ import { appResource, appSpec } from './resource.ts';
 
 const key = { engine: 'app', namespace: 'default', name: 'example' };
 
-/** An App of three members in a simulated world, whose commands answer this. */
+/** A simulated App with three members, whose commands return `answer`. */
 function world(answer: (member: string, question: string) => { exitCode: number; output: string }) {
   const type = resourceTypeOf(appResource);
   const node = simulatedNode('app', {
@@ -36,7 +36,7 @@ function world(answer: (member: string, question: string) => { exitCode: number;
       spec = { ...spec, ...change };
       for (const resource of kube.kept(type)) resource['spec'] = spec;
     },
-    /** Passes, with time between them, until one of these reasons decides. */
+    /** Reconciles, advancing the time, until a plan has this reason. */
     async until(reason: string, seen: (plan: Plan) => void = () => {}) {
       for (let count = 0; count < 60; count++) {
         node.tick();
@@ -56,7 +56,7 @@ const roleOf = (member: string) => ({
   output: `a warning\n${member.endsWith('-1') ? 'primary' : 'replica'}\n`,
 });
 
-test('members say what they are, and the primary is restarted last', async () => {
+test('members report their roles, and the primary is restarted last', async () => {
   const { until, edit } = world((member, question) =>
     question === 'role' ? roleOf(member) : { exitCode: 0, output: '' },
   );
@@ -70,22 +70,22 @@ test('members say what they are, and the primary is restarted last', async () =>
   assert.deepEqual(restarted, ['example-2', 'example-0', 'example-1']);
 });
 
-test('a member that may not leave stays, and people read why, but for secrets', async () => {
+test('a member that spec.leave refuses keeps running, and the reason is shown with secrets redacted', async () => {
   const { until, edit, pods } = world((member, question) =>
     question === 'role' ? roleOf(member) : { exitCode: 1, output: 'asked\nstill copying as canary-4e\n' },
   );
   await until('Healthy');
   edit({ members: 2, pod: { env: [{ name: 'PASSWORD', value: 'canary-4e' }] } });
   const { plan } = await until('Stopping');
-  assert.match(plan.message, /it may not leave yet \(still copying as \(secret\)\)$/);
+  assert.match(plan.message, /spec\.leave does not allow it to stop yet \(still copying as \(secret\)\)$/);
   assert.deepEqual([plan.blocked, pods().length], [undefined, 3]);
   assert.match(
     degraded(plan)?.message ?? '',
-    /^example-2: .*may not leave yet: still copying as \(secret\)\./,
+    /^example-2: .*does not allow it to stop yet: still copying as \(secret\)\./,
   );
 });
 
-test('without the right to ask, a condition says so, and all goes on that needs no answer', async () => {
+test('a missing pods/exec permission is reported in a condition, and blocks only what needs it', async () => {
   const { until, edit, pods } = world((member) => {
     throw new QuorateError('KUBE_FORBIDDEN', member);
   });

@@ -13,15 +13,18 @@ export const example: Example = {
     scripts: [join(import.meta.dirname, 'sandbox/nginx')],
   },
   tries: [
-    ['Look at it; describe says what was done and why:', 'kubectl get apps,pods && kubectl describe app web'],
     [
-      'Give a member a page, and ask another for it:',
+      'Inspect the App; describe shows what was done and why:',
+      'kubectl get apps,pods && kubectl describe app web',
+    ],
+    [
+      'Write a page on one member and fetch it from another:',
       `kubectl exec web-0 -- sh -c 'echo hello from web-0 > /usr/share/nginx/html/index.html'`,
       'kubectl exec web-1 -- curl --silent --retry 9 --retry-all-errors http://web-0.web',
     ],
     ['Scale it to five members:', 'kubectl scale app web --replicas=5'],
     [
-      'Take a member away and watch it come back, with its page:',
+      "Delete a member's pod and watch it return with its page:",
       'kubectl delete pod web-0 --wait=false && npx quorate status --watch',
     ],
   ],

@@ -1,12 +1,12 @@
 import type { Answer } from '../../reconciler/contract.ts';
 
-/** How a command in a member has ended, with the last line that it printed. */
+/** A command's exit code and last line of output. */
 export interface Reply {
   exitCode: number;
   words: string;
 }
 
-/** What a member has said to the questions that its spec has for it; absent where it was not asked. */
+/** The results of `spec.role` and `spec.leave`. Absent if the command was not run. */
 export interface AppSaid {
   role?: Answer<Reply>;
   leave?: Answer<Reply>;

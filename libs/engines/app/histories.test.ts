@@ -37,7 +37,7 @@ const stories: Stories<AppSpec> = {
   },
   begin(spec) {
     const violations: string[] = [];
-    /** When each member last said that it may leave. */
+    /** When spec.leave last succeeded in each member. */
     const freeMs = new Map<string, number>();
     const likeness: Likeness = {
       ...anyProgram(),
@@ -58,13 +58,14 @@ const stories: Stories<AppSpec> = {
           ({ metadata, status }) =>
             metadata.name === name && (status as { phase: string }).phase === 'Failed',
         );
-    /** The step, which may take away only who has just said that it may leave. */
+    /** Wraps a step so that it may only stop a member in which spec.leave has just succeeded. */
     const guarded =
       (step: StepAction): StepAction =>
       (args: { name: string }, context) => {
         const { name } = args;
         const runs = node.running().some((process) => process.name === name) && !isEvicted(name);
-        if (spec.leave && runs && freeMs.get(name) !== node.nowMs()) violations.push(`${name} was not asked`);
+        if (spec.leave && runs && freeMs.get(name) !== node.nowMs())
+          violations.push(`spec.leave was not run in ${name}`);
         return step(args, context);
       };
     const steps = { ...engine.steps };
@@ -75,17 +76,17 @@ const stories: Stories<AppSpec> = {
       node,
       spec,
       violations: () => violations,
-      // One that may not begin has no members either, and so looks like one that is to have none.
+      // An App that is blocked from starting also has no members, so it looks like one scaled to zero.
       isAtGoal: (wanted, { reason }) =>
         reason !== claimsInTheWay.reason && runsAsAsked(appRules, node)(wanted),
     };
   },
 };
 
-test('whatever happens, the members become what is asked for, one after another, and none leaves that may not', () =>
+test('under random faults, members converge one at a time, and none stops unless spec.leave allows it', () =>
   tellStories(stories, 60));
 
-test('the same for one that begins with a backup, and has backups of its own', () => {
+test('the same holds for an App that is restored from a backup and takes its own backups', () => {
   const { storageGrown: _, ...edits } = stories.edits;
   const backup = { to: { claim: { name: 'backups' } } };
   const more = { storage: { size: '1Gi' }, save: ['save'], load: ['load'], backup };

@@ -8,7 +8,7 @@ import type { AppSaid } from './facts.ts';
 import { planner } from './planner.ts';
 import { appRules } from './rules.ts';
 
-/** Any program: it starts, is ready, stays what it is and may leave. */
+/** Simulates any program: it starts, is ready, keeps its role and can always stop. */
 const anything: FamiliarLikeness<AppSaid> = {
   start: () => undefined,
   isReady: () => true,
@@ -18,7 +18,7 @@ const anything: FamiliarLikeness<AppSaid> = {
     answers[name] && { role: answers[name].role?.ok ? answers[name].role.value.words : '' },
 };
 
-/** Any ordered set of pods. runbook.ts says how it is operated. */
+/** The engine for any ordered set of pods. Start reading at runbook.ts. */
 export const engine = defineEngine({
   planner,
   rules: appRules,

@@ -2,5 +2,5 @@ import { plannerFor } from '../../members/index.ts';
 import { appRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-/** Raise the version with every change of what the runbook decides. */
+/** Increment the version whenever the runbook's decisions change. */
 export const planner = plannerFor(appRules, 3, plan);

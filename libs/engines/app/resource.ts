@@ -6,10 +6,9 @@ import { ownKind } from '../../members/spec/resource.ts';
 
 /** The App resource: any ordered set of pods. */
 
-/** The most members that a cluster can have. */
 export const mostMembers = 1000;
 
-/** It runs in the member's container, which takes the right to pods/exec: the chart's value `worker.exec`. */
+/** Runs in the member's container, which needs the pods/exec permission (chart value `worker.exec`). */
 const question = z.array(z.string()).min(1);
 
 const port = z.number().int().min(1).max(65535);
@@ -81,7 +80,7 @@ export const appSpec = fields.superRefine((spec, context) => {
   const missing = (['save', 'load', 'storage'] as const).filter((field) => spec[field] === undefined);
   if (!spec.backup || missing.length === 0) return;
   const named = missing.map((field) => `spec.${field}`).join(' and ');
-  const message = `needs ${named}: a backup is written by spec.save, and spec.load puts it on a volume`;
+  const message = `needs ${named}: spec.save writes a backup, and spec.load restores it to a volume`;
   context.addIssue({ code: 'custom', path: ['backup'], message });
 });
 

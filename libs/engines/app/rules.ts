@@ -3,7 +3,6 @@ import { restoreCommand } from './backup/restore.ts';
 import type { AppSaid } from './facts.ts';
 import { type AppSpec, appResource, mostMembers } from './resource.ts';
 
-/** What has to be known of an ordered set of pods: nothing but what its spec says. */
 export const appRules: Rules<AppSpec, AppSaid> = {
   name: 'app',
   resource: appResource,
@@ -19,7 +18,7 @@ export const appRules: Rules<AppSpec, AppSaid> = {
     ports,
     pod,
     backup,
-    // What it speaks is for the application to know.
+    // The application protocol is unknown.
     scheme: 'tcp',
     ...(storage && claimFor(storage)),
     settings: {

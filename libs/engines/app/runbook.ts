@@ -27,7 +27,7 @@ import type { AppSpec } from './resource.ts';
 import { appRules } from './rules.ts';
 import { askedFirst, notAsked, staying, takenAway, type World } from './situations/leave.ts';
 
-/** A role may change at any time, and only the members know: they are asked again after so long, in milliseconds. */
+/** Roles can change at any time and only the members know, so they are polled. */
 const askRolesMs = 30_000;
 
 const wellForNow: Situation<World> = {
@@ -41,7 +41,7 @@ const wellForNow: Situation<World> = {
 const planAs = (ordered: (situations: Situation<World>[]) => Situation<World>[]) =>
   planBy<AppSpec, AppSaid>({
     rules: appRules,
-    // A changed image is no decision of its own here, whatever the notes say.
+    // An App has no separate upgrade decision: the spec's image overrides the stored version.
     see: (world) => ({ ...world, template: { ...world.template, version: world.wantedVersion } }),
     runbook: [
       paused,
@@ -57,15 +57,15 @@ const planAs = (ordered: (situations: Situation<World>[]) => Situation<World>[])
     causes: (world) => [...notAsked(world), ...staying(world)],
   });
 
-/** How any ordered set of pods is operated: as a StatefulSet is. The first situation that applies decides. */
+/** Operates the pods like a StatefulSet. The first matching situation wins. */
 export const plan = planAs(askedFirst);
 
 const planWithoutAsking = planAs((situations) => situations);
 
-/** Who is to be asked whether it may leave: the member that would be taken away next. */
+/** The next member to stop, in which `spec.leave` must run. */
 export function leaverOf(spec: AppSpec, facts: Facts<AppSaid>): string | undefined {
   if (!facts.resource) return undefined;
-  // Time changes nothing of that.
+  // The result does not depend on the time.
   const { steps } = planWithoutAsking(spec, facts, 0);
   return takenAway({ pods: owned(facts.pods, facts.resource.uid) }, steps);
 }

@@ -10,7 +10,7 @@ import type { Copying } from '../../../reconciler/backup.ts';
 import { appSpec } from '../resource.ts';
 import { fileOf, restoredFolder } from './restore.ts';
 
-/** The variable by which the pod that copies knows what the spec says. `secrets`: the names of variables that come from Secrets. */
+/** Passes the spec to the backup pod. `secrets` names the variables that come from Secrets. */
 const savingVariable = 'QUORATE_SAVE';
 const saving = z.object({
   save: z.array(z.string()),
@@ -23,7 +23,7 @@ type Saving = z.infer<typeof saving>;
 
 const fromSecret = z.object({ name: z.string(), valueFrom: z.object({ secretKeyRef: z.looseObject({}) }) });
 
-/** What the program of `spec.save` writes for each member. It reaches them as a client does, so nobody needs a right to their pods. */
+/** Runs `spec.save` for each member. It connects as a client, so no RBAC permission on the pods is needed. */
 export const copying: Copying = {
   smallest: {},
   isEachAlone: true,
@@ -33,7 +33,7 @@ export const copying: Copying = {
     if (!save) return undefined;
     const secrets = (pod?.env ?? []).flatMap((variable) => fromSecret.safeParse(variable).data ?? []);
     const told: Saving = { save, members, image, secrets: secrets.map(({ name }) => name) };
-    // Before the others, or Kubernetes would put their values into it.
+    // Must come first, or Kubernetes would expand the Secret values into it.
     return {
       name: save[0] ?? '',
       variables: [{ name: savingVariable, value: JSON.stringify(told) }, ...secrets],
@@ -50,7 +50,8 @@ export const copying: Copying = {
     const told = saving.parse(JSON.parse(text));
     const parts = Array.from({ length: told.members }, (_, number) => {
       const host = hosts.find((each) => each.split('.')[0]?.endsWith(`-${number}`));
-      if (host === undefined) throw new Error(`member ${number} is not ready, and no other one has its data`);
+      if (host === undefined)
+        throw new Error(`member ${number} is not ready, and no other member has its data`);
       return {
         name: fileOf(number),
         open: () => Readable.from(saved(told, host, signal), { objectMode: false }),
@@ -74,7 +75,7 @@ export const copying: Copying = {
 
 async function* saved({ save, secrets }: Saving, host: string, signal: AbortSignal): AsyncGenerator<Buffer> {
   const values = new Map(secrets.map((name) => [name, process.env[name] ?? '']));
-  // The program runs without the files of its image, by which it would find a name.
+  // The program runs without its image's files, so it cannot resolve names.
   const known = new Map([...values, ['MEMBER', (await lookup(host)).address]]);
   const [program = '', ...args] = save.map((word) =>
     word.replaceAll(/\$\(([^)]+)\)/g, (written, name: string) => known.get(name) ?? written),
@@ -83,7 +84,7 @@ async function* saved({ save, secrets }: Saving, host: string, signal: AbortSign
     yield* outputOf(program, args, '', signal);
   } catch (error) {
     if (error instanceof QuorateError) throw error;
-    // A program that complains may quote a password.
+    // An error message may quote a password.
     const words = [...values].reduce(
       (text, [name, value]) => (value === '' ? text : text.replaceAll(value, () => `$(${name})`)),
       messageOf(error),

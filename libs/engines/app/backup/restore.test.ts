@@ -10,7 +10,7 @@ import { appSpec } from '../resource.ts';
 import { copying } from './index.ts';
 import { claimsInTheWay, fileOf, restoreCommand } from './restore.ts';
 
-test('spec.backup says what it lacks', async () => {
+test('spec.backup reports the fields that it requires', async () => {
   const backup = { to: { claim: { name: 'backups' } } };
   const [issue] = appSpec.safeParse({ image: 'a:1', load: ['load'], backup }).error?.issues ?? [];
   assert.deepEqual(issue?.path, ['backup']);
@@ -18,7 +18,7 @@ test('spec.backup says what it lacks', async () => {
   await assert.rejects(copying.copy(['a-0.a'], { signal: AbortSignal.abort() }), /has no spec\.save/);
 });
 
-test('the pod of a backup is told of Secrets, and of no value', () => {
+test('the backup pod gets Secret references, never values', () => {
   const secret = { name: 'TOKEN', valueFrom: { secretKeyRef: { name: 'a', key: 'token' } } };
   const env = [{ name: 'PASSWORD', value: 'hunter2' }, secret];
   const { variables = [] } = copying.programOf?.({ image: 'a:1', save: ['save'], pod: { env } }) ?? {};
@@ -26,7 +26,7 @@ test('the pod of a backup is told of Secrets, and of no value', () => {
   assert.doesNotMatch(JSON.stringify(variables), /hunter2/);
 });
 
-test('a backup is loaded until that has succeeded, and never over what the member wrote since', async (t) => {
+test('a restore is retried until it succeeds, and never overwrites later writes', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-app-'));
   t.after(() => rm(folder, { recursive: true, force: true }));
   await mkdir(join(folder, 'backup'));
@@ -47,7 +47,7 @@ test('a backup is loaded until that has succeeded, and never over what the membe
   assert.equal(await readFile(join(folder, 'backup'), 'utf8'), 'newer');
 });
 
-test('no backup is loaded onto the volume of a deleted App', () => {
+test('a backup is never restored onto the PVC of a deleted App', () => {
   const claims = { ok: true, value: [{ name: 'web-0', ownerUid: 'before' }] };
   const world = { resource: { uid: 'now', origin }, facts: { claims } } as unknown as World;
   assert.match(claimsInTheWay.decide(world)?.blocked?.action ?? '', /kubectl delete pvc web-0$/);

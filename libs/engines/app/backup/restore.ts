@@ -1,9 +1,9 @@
 import { script } from '../../../members/scripts/load.ts';
 import type { Situation } from '../../../members/world.ts';
 
-/** How an App begins with a backup. Pure. */
+/** Restores an App from a backup. Pure. */
 
-/** On the volume of a restored member. Its file is there until it is loaded; the empty folder says that it has been. */
+/** Holds the backup file on a member's volume until it is loaded. An empty directory marks a finished restore. */
 export const restoredFolder = '.quorate-restored';
 
 export const fileOf = (number: number): string => `member-${number}`;
@@ -15,7 +15,7 @@ export const restoreCommand = (dataFolder: string, number: number, load: string[
   ...load,
 ];
 
-/** A new member would find the claim of its name, with other data than the backup has. */
+/** A new member would reuse the PVC with its name, whose data differs from the backup. */
 export const claimsInTheWay: Situation = {
   reason: 'ClaimsInTheWay',
   decide({ resource, notes, facts: { claims } }) {
@@ -26,8 +26,8 @@ export const claimsInTheWay: Situation = {
       .sort();
     if (about.length === 0) return undefined;
     const evidence = `${about.join(', ')}: left by a deleted App of this name`;
-    const rule = 'a backup is never loaded over what a volume has';
-    const action = `restore under another name; or give up their data: kubectl delete pvc ${about.join(' ')}`;
+    const rule = 'a restore never overwrites an existing volume';
+    const action = `restore under another name; or discard the old data: kubectl delete pvc ${about.join(' ')}`;
     return { message: evidence, about, blocked: { rule, evidence, action }, requeueAfterMs: 10_000 };
   },
 };

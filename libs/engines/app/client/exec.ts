@@ -8,13 +8,9 @@ import { appSpec } from '../resource.ts';
 import { appRules } from '../rules.ts';
 import { leaverOf } from '../runbook.ts';
 
-/** How long a command may take to answer, in milliseconds. */
 const answerTimeoutMs = 5000;
 
-/**
- * What Kubernetes knows of the members, what each is in its own word, and whether the one that is to go next may leave: nobody
- * else is asked that.
- */
+/** Observes the pods, runs `spec.role` in every member, and runs `spec.leave` only in the next member to stop. */
 export async function observeApp(context: ObserveContext): Promise<Facts<AppSaid>> {
   const { key, kube, resource, signal } = context;
   const spec = appSpec.safeParse(resource?.['spec']).data;
@@ -23,7 +19,7 @@ export async function observeApp(context: ObserveContext): Promise<Facts<AppSaid
       const pod = { namespace: key.namespace, name, container: appRules.name };
       const { exitCode, output } = await kube.exec(pod, command, { timeoutMs: answerTimeoutMs, signal });
       const lastLine = output.trim().split('\n').at(-1)?.trim() ?? '';
-      // A program that complains may quote a password of its environment.
+      // An error message may quote a password from the environment.
       return { exitCode, words: withoutSecrets(lastLine, resource, [key.namespace, key.name]).slice(0, 300) };
     });
   const ask = async ({ name }: { name: string }): Promise<AppSaid> =>

@@ -5,14 +5,13 @@ import type { Blocked } from '../../../reconciler/contract.ts';
 import type { AppSaid } from '../facts.ts';
 import type { AppSpec } from '../resource.ts';
 
-/** A member that is to stop, or to be started again, is asked first whether it may leave. */
+/** Runs `spec.leave` before a member is stopped or restarted. */
 
 export type World = AnyWorld<AppSpec, AppSaid>;
 
-/** How soon a member that may not leave is asked again, in milliseconds. */
 const askAgainMs = 5000;
 
-/** The member that a decision takes away, if it runs: there is nobody to ask in one that does not. */
+/** The member that these steps stop, if it is running. Otherwise no command can run in it. */
 export function takenAway({ pods }: Pick<World, 'pods'>, steps: Decided['steps'] = []): string | undefined {
   const subject = steps.find(({ disruptive }) => disruptive)?.subject;
   return pods.find((pod) => pod.name === subject && runs(pod))?.name;
@@ -31,8 +30,8 @@ export const askedFirst = (situations: Situation<World>[]): Situation<World>[] =
       const reply = world.facts.members[name]?.leave;
       if (reply?.ok && reply.value.exitCode === 0) return decided;
       const said = reply?.ok
-        ? `it may not leave yet (${reply.value.words || `exit code ${reply.value.exitCode}`})`
-        : `it could not be asked whether it may leave (${reply?.error})`;
+        ? `spec.leave does not allow it to stop yet (${reply.value.words || `exit code ${reply.value.exitCode}`})`
+        : `cannot run spec.leave (${reply?.error})`;
       return {
         message: `${decided.message}: ${said}`,
         about: [name],
@@ -42,15 +41,15 @@ export const askedFirst = (situations: Situation<World>[]): Situation<World>[] =
     },
   }));
 
-const action = 'install the chart with worker.exec=true, or take the commands out of the spec';
+const action = 'install the chart with worker.exec=true, or remove the commands from the spec';
 
 const notAllowed = (name: string): Blocked => ({
-  rule: 'a member that has spec.leave is asked before it is taken away',
-  evidence: `Quorate has no right to run a command in pod ${name} (pods/exec)`,
+  rule: 'spec.leave must succeed before a member is stopped',
+  evidence: `Quorate lacks the RBAC permission to run a command in pod ${name} (pods/exec)`,
   action,
 });
 
-/** Members that are to stop or to be started again, and say that they may not leave yet. */
+/** Members whose stop or restart is held up by `spec.leave`. */
 export const staying = ({ facts }: World): Cause[] =>
   Object.entries(facts.members).flatMap(([object, { leave }]) =>
     leave?.ok && leave.value.exitCode !== 0
@@ -58,15 +57,15 @@ export const staying = ({ facts }: World): Cause[] =>
           {
             reason: 'MayNotLeave',
             object,
-            problem: `it says that it may not leave yet: ${leave.value.words || `exit code ${leave.value.exitCode}`}`,
-            action: 'wait until it may, or find out what keeps it; it is asked again all the time',
+            problem: `spec.leave does not allow it to stop yet: ${leave.value.words || `exit code ${leave.value.exitCode}`}`,
+            action: 'wait, or find out why the command refuses; Quorate keeps retrying it',
             sinceMs: 0,
           },
         ]
       : [],
   );
 
-/** Members whose roles nobody knows, because Quorate may not ask. */
+/** Members whose role is unknown because pods/exec is forbidden. */
 export const notAsked = ({ facts }: World): Cause[] =>
   Object.entries(facts.members).flatMap(([object, { role }]) =>
     role?.ok === false && role.code === 'KUBE_FORBIDDEN'
@@ -74,7 +73,7 @@ export const notAsked = ({ facts }: World): Cause[] =>
           {
             reason: 'MayNotAsk',
             object,
-            problem: 'Quorate has no right to ask for its role (pods/exec)',
+            problem: 'Quorate lacks the RBAC permission to run spec.role (pods/exec)',
             action,
             sinceMs: 0,
           },
