@@ -4,8 +4,8 @@ import { hasHiddenQuota, mostInUse, notShrunk, safeFrom } from './database.ts';
 import type { World } from './world.ts';
 
 /**
- * The alarms that etcd raises. While one stands, the whole cluster refuses to write, and etcd never takes it back by
- * itself. Every member tells of all alarms, from etcd 3.4 on. Pure.
+ * etcd's alarms. An active alarm blocks writes in the whole cluster, and etcd never disarms it. Since 3.4, every member
+ * reports all alarms. Pure.
  */
 export function alarmCauses(world: World): Cause[] {
   const answers = Object.entries(world.facts.members);
@@ -33,51 +33,50 @@ export function alarmCauses(world: World): Cause[] {
 type Said = Pick<Cause, 'problem' | 'action'>;
 type SayOf = (pod: PodFact | undefined, memberId: string) => Said;
 
-/** In an alarm, where members differ and no majority of them agrees. */
+/** The member ID in an alarm when the members differ and no majority agrees. */
 const unknownMember = '0';
 
-/** Also the reason of a cluster that does not even say who its members are. */
+/** Also the plan's reason when authentication hides the member list. */
 export const authenticationOn = 'AuthenticationOn';
 
-/** Somebody has made etcd ask who comes. It serves those, and tells Quorate how it is, but lets it change nothing. */
+/** With authentication on, Quorate can read the status but change nothing. */
 function locked({ facts, pods }: World): Cause[] {
   const object = pods.map(({ name }) => name).find((name) => facts.members[name]?.asksForUser);
   if (!object) return [];
   const problem =
-    'etcd asks for a user (etcdctl auth enable), and Quorate has none: it can replace no member, and make no backup';
-  const action = 'etcdctl auth disable; certificates keep strangers out as well, see tls in the spec';
+    'etcd authentication is on (etcdctl auth enable), and Quorate has no credentials: it cannot replace members or take backups';
+  const action = 'run etcdctl auth disable; certificates can also restrict access, see tls in the spec';
   return [{ reason: authenticationOn, object, problem, action, sinceMs: 0 }];
 }
 
 function large(world: World): Cause[] {
   const last = notShrunk(world);
   if (!last) return [];
-  const problem = 'it was to write its database file anew, and that is as large as before';
-  const again = `Quorate tries again after ${new Date(last.untilMs).toISOString()}`;
-  const action = `see why in its log; where its volume has no room for a second file, ask for a larger one in ${world.template.paths.claim}. ${again}`;
+  const problem = 'defragmentation did not shrink its database file';
+  const again = `Quorate retries after ${new Date(last.untilMs).toISOString()}`;
+  const action = `check the member's log; if its volume has no space for a second copy of the file, increase the size in ${world.template.paths.claim}. ${again}`;
   return [{ reason: 'DatabaseNotShrunk', object: last.name, problem, action, sinceMs: 0 }];
 }
 
-/** The command is for any shell, and without quotes, which would not survive being shown as YAML. */
+/** The command works in any shell. It has no quotes, because YAML output would mangle them. */
 function full(world: World): Said {
   const { etcdctl } = commandsOf(world);
   const revision = `$(${etcdctl} endpoint status -w fields | grep Revision | tr -dc 0-9)`;
-  // etcd counts what a compaction has freed only when it writes next, e.g. that there is no alarm. If there still is no room, the
-  // next write of a client raises it again.
+  // etcd accounts for compacted space only at its next write, such as the disarm. If the database is still full, the
+  // next client write raises the alarm again.
   const commands = `${etcdctl} compact --physical ${revision} && ${etcdctl} alarm disarm`;
-  const forget = `delete keys that nobody needs, and forget old revisions: ${commands}`;
+  const forget = `delete unneeded keys and compact: ${commands}`;
   const room = hasHiddenQuota(world)
-    ? `set quota-backend-bytes in spec.config, in place of the variable in spec.pod, which Quorate cannot read; and make it larger, or ${forget}`
+    ? `move the quota from the variable in spec.pod, which Quorate cannot read, to quota-backend-bytes in spec.config; then increase it, or ${forget}`
     : `${forget}; or set a larger quota-backend-bytes in spec.config`;
   const versions = world.membership?.voters.flatMap(({ runs }) => runs ?? []) ?? [];
   const [oldest = ''] = versions.toSorted((a, b) => mostInUse(a) - mostInUse(b));
   const isUnsafe = versions.length > 0 && mostInUse(oldest) === 0;
-  const version = isUnsafe ? `; for that, set spec.version to ${safeFrom(oldest)} or later` : '';
+  const version = isUnsafe ? `; this needs spec.version ${safeFrom(oldest)} or later` : '';
   const share = mostInUse(oldest) || 0.8;
   return {
-    problem:
-      'its database has reached its quota (alarm NOSPACE), so etcd reads and deletes, but writes no more',
-    action: `${room}. Once less than ${share * 100} % of the quota is in use, Quorate makes the files smaller, and clients may write again${version}`,
+    problem: 'its database has reached its quota (alarm NOSPACE), so etcd accepts only reads and deletes',
+    action: `${room}. Once less than ${share * 100} % of the quota is in use, Quorate defragments the members and writes resume${version}`,
   };
 }
 
@@ -87,17 +86,17 @@ function corrupt(world: World, pod: PodFact | undefined, memberId: string): Said
   if (memberId === unknownMember)
     return {
       problem:
-        'members have different data, and etcd cannot tell which is right (alarm CORRUPT), so it writes no more',
-      action: `see who differs with ${etcdctl} endpoint hashkv --cluster; replace that member, or restore a backup; then ${disarm}`,
+        "the members' data is inconsistent, and etcd cannot tell which is correct (alarm CORRUPT), so it rejects writes",
+      action: `find the inconsistent member with ${etcdctl} endpoint hashkv --cluster; replace that member, or restore a backup; then run ${disarm}`,
     };
   const objects =
     pod && [pod.claimName && `pvc/${pod.claimName}`, `pod/${pod.name}`].filter(Boolean).join(' ');
   return {
     problem:
-      'its data differs from that of the others (alarm CORRUPT), so etcd writes no more, and no member is ready',
+      'its data is inconsistent with the other members (alarm CORRUPT), so etcd rejects writes and no member is ready',
     action: objects
-      ? `if three or more members vote, have it replaced, one member at a time: kubectl delete ${inNamespace} --wait=false ${objects}; then ${disarm}; if fewer vote, restore a snapshot into a new cluster`
-      : `it is gone, so ${disarm}`,
+      ? `with three or more voting members, replace it, one member at a time: kubectl delete ${inNamespace} --wait=false ${objects}; then run ${disarm}; with fewer, restore a snapshot into a new cluster`
+      : `the member is gone; run ${disarm}`,
   };
 }
 

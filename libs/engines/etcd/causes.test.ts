@@ -26,17 +26,17 @@ const hindered = (
 const withThird = (third: Sketch, more: WorldSketch = {}) =>
   planFor({ members: [...well(1, 2), third], ...more });
 
-test('a cluster that nothing hinders says so', () => {
+test('a cluster without problems is not Degraded', () => {
   const { status, reason } = degraded(planFor({ members: well(1, 2, 3) }));
   assert.deepEqual([status, reason], ['False', 'NoHindrance']);
 });
 
-test('what keeps a pod from running is named, in the words of Kubernetes, with what a person can do', () => {
+test('a pod problem is reported with the Kubernetes message and a remedy', () => {
   const cases = [
     [
       'Unschedulable',
       '0/1 nodes are available: 1 Insufficient cpu.',
-      /no node takes its pod.*Insufficient cpu\. What you can do: make room/,
+      /its pod cannot be scheduled.*Insufficient cpu\. What you can do: add node capacity/,
     ],
     [
       'ImagePull',
@@ -46,12 +46,12 @@ test('what keeps a pod from running is named, in the words of Kubernetes, with w
     [
       'ContainerFailing',
       'CrashLoopBackOff (exit code 1: bad flag)',
-      /does not keep running.*bad flag.*kubectl -n default logs/,
+      /keeps exiting.*bad flag.*kubectl -n default logs/,
     ],
     [
       'PodFailed',
       'Evicted: The node was low on resource: memory',
-      /ended for good: Evicted.*low on resource/,
+      /has terminated: Evicted.*low on resource/,
     ],
   ] as const;
   for (const [reason, words, text] of cases) {
@@ -62,35 +62,35 @@ test('what keeps a pod from running is named, in the words of Kubernetes, with w
   }
 });
 
-test('a member that ends for want of room is told where to ask for more', () => {
+test('a member that exits on a full disk points to the PVC size field', () => {
   const full = hindered(3, 'ContainerFailing', 'ended', { lacksRoom: true });
   const { reason, message } = degraded(withThird(full));
   assert.equal(reason, 'DiskFull');
   assert.match(message, /raise the size in spec\.pod\.persistentVolumeClaimSpec/);
 });
 
-test('it is said at the birth of a cluster as well, once for all that suffer from the same', () => {
+test('problems are also reported during bootstrap, grouped by cause', () => {
   const members = [1, 2, 3].map((number) => hindered(number, 'Unschedulable', 'no node matches'));
   const plan = planFor({ members, notes: { formed: false }, services: 'closed' });
   assert.equal(plan.reason, 'Seeding');
-  assert.match(degraded(plan).message, /^example-1, example-2, example-3: no node takes its pod/);
+  assert.match(degraded(plan).message, /^example-1, example-2, example-3: its pod cannot be scheduled/);
 });
 
-test('what is normal for a moment is given time, and the plan looks again when that is over', () => {
+test('a transient problem gets a grace period, and the plan requeues when it ends', () => {
   const young = hindered(3, 'Unschedulable', 'waits for its claim', { sinceMs: nowMs - 4700 });
   const plan = withThird(young);
   assert.equal(degraded(plan).status, 'False');
   assert.equal(plan.requeueAfterMs, 300);
 });
 
-test('a container that has run again for a while has got over what ended it', () => {
+test('a container that has been running again for a while counts as recovered', () => {
   const words = 'ended (exit code 137: )';
   const again = (forMs: number) =>
     degraded(withThird(hindered(3, 'ContainerFailing', words, { runsSinceMs: nowMs - forMs }))).status;
   assert.deepEqual([again(5_000), again(40_000)], ['True', 'False']);
 });
 
-test('a member that runs and is ready no more is told when it does not come back by itself', () => {
+test('a running member that stays unready is reported', () => {
   const unready = (forMs: number) => {
     const podFact = { ready: false, unreadySinceMs: nowMs - forMs };
     return degraded(withThird({ number: 3, silent: true, podFact }));
@@ -98,26 +98,26 @@ test('a member that runs and is ready no more is told when it does not come back
   assert.equal(unready(60_000).status, 'False');
   const { reason, message } = unready(301_000 + 5000);
   assert.equal(reason, 'MemberNotReady');
-  assert.match(message, /^example-3: it runs, and has not been ready/);
+  assert.match(message, /^example-3: it is running, but has been unready/);
 });
 
-test('a pod that cannot be scheduled because of its claim is about the claim, and names the storage class', () => {
+test('a pod that is unschedulable because of its PVC reports the PVC and its storage class', () => {
   const words = '0/1 nodes are available: 1 pod has unbound immediate PersistentVolumeClaims.';
   const claimFact = { phase: 'Pending', storageClass: 'nonesuch' };
   const condition = degraded(
     withThird({ ...hindered(3, 'Unschedulable', words, { lacksVolume: true }), claimFact }, { claims: true }),
   );
   assert.equal(condition.reason, 'ClaimPending');
-  assert.match(condition.message, /claim is Pending \(storage class: "nonesuch"\).*unbound immediate/);
+  assert.match(condition.message, /PVC is Pending \(StorageClass: "nonesuch"\).*unbound immediate/);
 });
 
-test('a claim that waits for its pod to be scheduled is not the cause', () => {
+test('a PVC that waits for its pod to be scheduled is not the cause', () => {
   const words = "0/1 nodes are available: 1 node(s) didn't match node selector.";
   const third = { ...hindered(3, 'Unschedulable', words), claimFact: { phase: 'Pending' } };
   assert.equal(degraded(withThird(third, { claims: true })).reason, 'Unschedulable');
 });
 
-/** All members tell of these alarms. */
+/** All members report these alarms. */
 const alarmed =
   (...alarms: EtcdAlarm[]): NonNullable<WorldSketch['facts']> =>
   ({ members }) => ({
@@ -133,7 +133,7 @@ const alarmed =
 
 const alarmOf = (number: number, kind: string) => ({ memberId: idOf({ number }), kind });
 
-test('a full database is told at once, with the members that are full and what makes room', () => {
+test('a full database is reported immediately, with the affected members and the remedy', () => {
   const facts = alarmed(alarmOf(1, 'NOSPACE'), alarmOf(3, 'NOSPACE'));
   const { reason, message } = degraded(planFor({ members: well(1, 2, 3), facts }));
   assert.equal(reason, 'DatabaseFull');
@@ -145,7 +145,7 @@ test('a full database is told at once, with the members that are full and what m
     assert.ok(message.includes(advice), message);
 });
 
-test('the larger quota that this advises is rolled out, although an old etcd is not ready while it is full', () => {
+test('a larger quota is rolled out although an old etcd is unready while full', () => {
   const members = well(1, 2, 3).map((member) => ({ ...member, podFact: { ready: false } }));
   const sketch = { members, claims: true as const, version: '3.4.10', spec: { version: '3.4.38' } };
   const planWith = (kind: string) => planFor({ ...sketch, facts: alarmed(alarmOf(1, kind)) });
@@ -153,7 +153,7 @@ test('the larger quota that this advises is rolled out, although an old etcd is 
   assert.equal(planWith('NOSPACE').reason, 'Upgrading');
 });
 
-test('clients come to a full database also where an old etcd is not ready because of that, and to no corrupt one', () => {
+test('the client Service includes old members that are unready from NOSPACE, but not from CORRUPT', () => {
   const planWith = (kind: string, ...ready: boolean[]) => {
     const members = well(1, 2, 3).map((member, index) => ({
       ...member,
@@ -166,14 +166,14 @@ test('clients come to a full database also where an old etcd is not ready becaus
   assert.deepEqual(planWith('CORRUPT'), []);
 });
 
-test('a member whose data is corrupt is told with its objects, and comes before a full database', () => {
+test('a corrupt member is reported with its pod and PVC, ahead of a full database', () => {
   const facts = alarmed(alarmOf(1, 'NOSPACE'), alarmOf(2, 'CORRUPT'));
   const { reason, message } = degraded(planFor({ members: well(1, 2, 3), claims: true, facts }));
   assert.equal(reason, 'DataCorrupt');
   assert.match(message, /^example-2: .*kubectl delete -n default --wait=false pvc\/example-2 pod\/example-2/);
 });
 
-test('where members differ and etcd cannot tell who is right, nobody is told to delete one of them', () => {
+test('if etcd cannot identify the corrupt member, no deletion is advised', () => {
   const facts = alarmed({ memberId: '0', kind: 'CORRUPT' });
   const { reason, message } = degraded(planFor({ members: well(1, 2, 3), claims: true, facts }));
   assert.equal(reason, 'DataCorrupt');
@@ -181,9 +181,9 @@ test('where members differ and etcd cannot tell who is right, nobody is told to 
   assert.doesNotMatch(message, /delete/);
 });
 
-test('etcd that asks for users is no etcd without quorum, and it is told why Quorate can change nothing', () => {
+test('enabled authentication is reported as such, not as quorum loss', () => {
   const refused = { ok: false, code: 'ETCD_ASKS_FOR_USER', error: 'user name is empty' } as const;
-  // Newer ones do not even say who their members are.
+  // Newer versions also refuse the member list.
   for (const more of [{}, { members: refused }]) {
     const facts: WorldSketch['facts'] = ({ members }) => ({
       members: Object.fromEntries(
@@ -198,7 +198,7 @@ test('etcd that asks for users is no etcd without quorum, and it is told why Quo
   }
 });
 
-test('of etcd that does not say who its members are, nobody claims that all of them answer', () => {
+test('without a member list, the status does not claim that all members respond', () => {
   const refused = { ok: false, code: 'ETCD_ASKS_FOR_USER', error: 'user name is empty' } as const;
   const facts: WorldSketch['facts'] = ({ members }) => ({
     members: Object.fromEntries(
@@ -212,7 +212,7 @@ test('of etcd that does not say who its members are, nobody claims that all of t
   assert.deepEqual(status?.['members'], { ready: ['example-1', 'example-2'], unready: ['example-3'] });
   const told = status?.conditions.filter(({ type }) => type === 'Recovering' || type === 'Scaling');
   for (const { status: holds, message } of told ?? [])
-    assert.deepEqual([holds, message], ['Unknown', 'not known: etcd asks for a user']);
+    assert.deepEqual([holds, message], ['Unknown', 'unknown: etcd authentication is on']);
   assert.equal(told?.length, 2);
 });
 
@@ -220,7 +220,7 @@ const lostNode: WorldSketch['facts'] = () => ({
   nodes: { node: { ok: true, value: { ready: false, words: 'NodeStatusUnknown: no reports', sinceMs: 0 } } },
 });
 
-test('a node that is not ready is named while its members still answer', () => {
+test('a NotReady node is reported while its members still respond', () => {
   const plan = planFor({ members: well(1, 2, 3), facts: lostNode });
   const { reason, message } = degraded(plan);
   assert.equal(reason, 'NodeNotReady');
@@ -232,34 +232,34 @@ test('a node that is not ready is named while its members still answer', () => {
   assert.equal(plan.status?.conditions.find(({ type }) => type === 'Available')?.status, 'True');
 });
 
-test('a pod of a node that is gone is said to be on its way out', () => {
+test('a pod on a deleted node is reported as needing no action', () => {
   const facts: WorldSketch['facts'] = () => ({ nodes: { node: { ok: true, value: null } } });
   const { reason, message } = degraded(planFor({ members: well(1, 2, 3), facts }));
   assert.equal(reason, 'NodeNotReady');
-  assert.match(message, /its node node does not exist any more\. What you can do: nothing/);
+  assert.match(message, /its node node no longer exists\. What you can do: nothing/);
 });
 
-test('a node that could not be read is no cause, and neither breaks the pass nor hides another cause', () => {
+test('an unreadable node is not a cause, and neither fails the reconcile nor hides another cause', () => {
   const facts: WorldSketch['facts'] = () => ({ nodes: { node: { ok: false, error: 'forbidden' } } });
   assert.equal(degraded(planFor({ members: well(1, 2, 3), facts })).status, 'False');
 });
 
-test('a pod that does not end on a lost node is named after the node, with the ways out', () => {
+test('a pod stuck terminating on a lost node is reported after the node, with recovery options', () => {
   const third: Sketch = { number: 3, pod: 'deleting', podFact: { endsByMs: 30_000 } };
   const { reason, message } = degraded(withThird(third, { facts: lostNode }));
   assert.equal(reason, 'NodeNotReady');
   assert.match(
     message,
-    /example-3: it should have ended by .* does not confirm it.*kubectl delete node node; or.*--force/,
+    /example-3: it should have terminated by .* has not confirmed that.*kubectl delete node node; or.*--force/,
   );
 });
 
-test('a pod that is being deleted within its time is no cause', () => {
+test('a terminating pod within its grace period is not a cause', () => {
   const third: Sketch = { number: 3, pod: 'deleting', podFact: { endsByMs: nowMs + 20_000 } };
   assert.equal(degraded(withThird(third)).status, 'False');
 });
 
-test('of several causes the most telling gives the reason, and all are told', () => {
+test('all causes are reported, and the most significant one sets the reason', () => {
   const members = [
     ...well(1, 2),
     hindered(3, 'ImagePull', 'no such image'),

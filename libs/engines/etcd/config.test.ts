@@ -12,7 +12,7 @@ const refusalOf = (config: object, pod = {}, version = '3.4.23') =>
     .safeParse({ size: 3, version, config, pod })
     .error?.issues.map(({ path, message }) => `${path.join('.')} ${message}`);
 
-test('members find their settings as variables, and compact after a day unless the spec says otherwise', () => {
+test('settings become environment variables, and auto-compaction defaults to one day', () => {
   const variablesOf = (spec: EtcdSpec) => {
     const { containers } = podFor(spec, 1)['spec'] as { containers: { env: object[] }[] };
     return containers[0]?.env.filter((each) => !/ETCDCTL|FIRST_START|POD_IP/.test(JSON.stringify(each)));
@@ -31,7 +31,7 @@ test('members find their settings as variables, and compact after a day unless t
   ]);
 });
 
-test('a changed setting reaches one member after another, the leader last', () => {
+test('a changed setting rolls out one member at a time, the leader last', () => {
   const { madeWith, image } = podFact(etcdRules, podFor(specWith({}), 1));
   const members = [1, 2, 3].map((number) => ({ number, podFact: { madeWith, image } }));
   const planWith = (config: object) => planFor({ members, claims: true, spec: { config } });
@@ -41,7 +41,7 @@ test('a changed setting reaches one member after another, the leader last', () =
   assert.match(changed.message, /because spec\.config changed/);
 });
 
-test('a member that does not run with its settings is made again when they are corrected, where its data is kept', () => {
+test('a member with a PVC that fails on its settings is recreated once they are corrected', () => {
   const made = (config: object) => podFact(etcdRules, podFor(specWith({ config }), 1)).madeWith;
   const hindrance = { reason: 'ContainerFailing' as const, words: '', sinceMs: 0, runsSinceMs: null };
   const [good, bad] = [made({}), made({ 'auto-compaction-retention': '30m' })];
@@ -56,7 +56,7 @@ test('a member that does not run with its settings is made again when they are c
     assert.equal(planFor(sketch).reason, 'MemberUnhealthy');
 });
 
-test('what etcd would not start with is refused, and so is what Quorate sets itself', () => {
+test('invalid settings and those managed by Quorate are rejected', () => {
   assert.equal(
     refusalOf({ 'heartbeat-interval': 200, 'election-timeout': 2000, 'pre-vote': true }),
     undefined,
@@ -72,11 +72,11 @@ test('what etcd would not start with is refused, and so is what Quorate sets its
     ],
     [
       { 'max-learners': 2 },
-      'config.max-learners is no setting that Quorate knows: set ETCD_MAX_LEARNERS in spec.pod.etcdEnv',
+      'config.max-learners is not a setting that Quorate knows: set ETCD_MAX_LEARNERS in spec.pod.etcdEnv',
     ],
   ];
   for (const [config, problem] of refused) assert.deepEqual(refusalOf(config), [problem]);
-  assert.match(refusalOf({ constructor: 1 })?.[0] ?? '', /is no setting that Quorate knows/);
+  assert.match(refusalOf({ constructor: 1 })?.[0] ?? '', /is not a setting that Quorate knows/);
   const inHours = { 'auto-compaction-retention': '12h' };
   assert.equal(refusalOf(inHours), undefined);
   assert.match(refusalOf(inHours, {}, 'v3.2.13')?.[0] ?? '', /must be a number of hours before etcd 3\.3$/);
@@ -86,7 +86,7 @@ test('what etcd would not start with is refused, and so is what Quorate sets its
   assert.match(refusalOf({}, { etcdEnv: anew })?.[0] ?? '', /members would lose their data/);
   const etcdEnv = [{ name: 'ETCD_SNAPSHOT_COUNT', value: '5' }];
   assert.deepEqual(refusalOf({ 'snapshot-count': 5 }, { etcdEnv }), [
-    'config.snapshot-count is also among the variables of spec.pod: remove it there',
+    'config.snapshot-count is also set as an environment variable in spec.pod: remove it there',
   ]);
 });
 

@@ -6,26 +6,23 @@ import type { EtcdSpec } from './resource.ts';
 
 type Settings = Record<string, unknown>;
 
-/** What a value must look like, and how that is said. */
+/** A value pattern and its error message. */
 type Kind = readonly [RegExp, string];
 
 const count: Kind = [/^\d+$/, 'must be a whole number'];
-const duration: Kind = [/^(\d+(\.\d+)?(ms|s|m|h))+$/, 'must be a time, e.g. "30s" or "2h"'];
+const duration: Kind = [/^(\d+(\.\d+)?(ms|s|m|h))+$/, 'must be a duration, e.g. "30s" or "2h"'];
 const either: Kind = [/^(true|false)$/, 'must be true or false'];
 const oneOf = (...values: string[]): Kind => [
   new RegExp(`^(${values.join('|')})$`),
   `must be one of ${values.join(', ')}`,
 ];
 
-/**
- * Those that are known, because etcd itself refuses to start with a value that it cannot read, and says nothing of a name
- * that it does not know.
- */
+/** An allowlist, because etcd fails to start on an invalid value and silently ignores an unknown name. */
 const known = new Map<string, Kind>(
   Object.entries({
     'quota-backend-bytes': count,
     'auto-compaction-mode': oneOf('periodic', 'revision'),
-    'auto-compaction-retention': [/^(\d+|(\d+(ms|s|m|h))+)$/, 'must be a number, or a time, e.g. "12h"'],
+    'auto-compaction-retention': [/^(\d+|(\d+(ms|s|m|h))+)$/, 'must be a number or a duration, e.g. "12h"'],
     'snapshot-count': count,
     'max-snapshots': count,
     'max-wals': count,
@@ -47,11 +44,11 @@ const known = new Map<string, Kind>(
   }),
 );
 
-/** Those that Quorate makes itself: who a member is, where it listens, where its data is, and its certificates. */
+/** Managed by Quorate: identity, listeners, data directory and certificates. */
 const own =
   /^(name|data-dir|wal-dir|config-file|force-new-cluster|strict-reconfig-check|initial-|listen-|advertise-|discovery|proxy|cert-|key-|client-|trusted-|auto-tls|peer-)/;
 
-/** By it, each member would begin a cluster of its own at each start. No flag of ours takes it back. */
+/** Would make each member form its own cluster at every start. No flag of ours overrides it. */
 const forcing = 'ETCD_FORCE_NEW_CLUSTER';
 
 export const isForcing = ({ pod = {} }: Pick<EtcdSpec, 'pod'>): boolean =>
@@ -68,7 +65,7 @@ export function checkSettings(settings: Settings, context: z.RefinementCtx): voi
     const [pattern, message] = known.get(name) ?? [];
     if (own.test(name)) problem(name, 'Quorate sets this itself: remove it');
     else if (!pattern || !message)
-      problem(name, `is no setting that Quorate knows: set ${variableOf(name)} in spec.pod.etcdEnv`);
+      problem(name, `is not a setting that Quorate knows: set ${variableOf(name)} in spec.pod.etcdEnv`);
     else if (!pattern.test(String(value))) problem(name, message);
   }
   // etcd refuses to start otherwise.
@@ -80,25 +77,28 @@ export function checkSettings(settings: Settings, context: z.RefinementCtx): voi
     problem('election-timeout', 'must be at least five times heartbeat-interval, and at most 50000');
 }
 
-/** What does not go together with the rest of the spec, by the name of the setting. */
+/** Settings that conflict with the rest of the spec. */
 export function conflicts({ config = {}, version, pod = {} }: Pick<EtcdSpec, 'config' | 'version' | 'pod'>) {
   const variables = [...(pod.env ?? []), ...(pod.etcdEnv ?? [])].map(({ name }) => name);
   const found = Object.keys(config)
     .filter((name) => variables.includes(variableOf(name)))
-    .map((name) => ({ name, message: 'is also among the variables of spec.pod: remove it there' }));
+    .map((name) => ({
+      name,
+      message: 'is also set as an environment variable in spec.pod: remove it there',
+    }));
   const problem = (name: string, message: string) => found.push({ name, message });
   const [mode, retention] = ['auto-compaction-mode', 'auto-compaction-retention'];
   const isOld = compareVersions(version.replace(/^v/, ''), '3.3.0') < 0;
   const isNumber = /^\d+$/.test(String(config[retention] ?? 0));
-  if (isOld && mode in config) problem(mode, 'there is none before etcd 3.3: remove it');
+  if (isOld && mode in config) problem(mode, 'is not supported before etcd 3.3: remove it');
   else if (isOld && !isNumber) problem(retention, 'must be a number of hours before etcd 3.3');
   else if (config[mode] === 'revision' && !isNumber) problem(retention, 'must be a number of revisions');
   return found;
 }
 
 /**
- * Old revisions go after a day, unless the spec says anything of compaction: a database that keeps them all gets full. As a number of
- * hours, which every version reads.
+ * Compacts after a day unless the spec configures compaction, or the database would fill up. Given in hours, which
+ * every version accepts.
  */
 function defaultsFor({ config = {}, pod = {} }: Pick<EtcdSpec, 'config' | 'pod'>): Settings {
   const variables = [...(pod.env ?? []), ...(pod.etcdEnv ?? [])].map(({ name }) => name);
@@ -107,7 +107,7 @@ function defaultsFor({ config = {}, pod = {} }: Pick<EtcdSpec, 'config' | 'pod'>
   return isGiven ? {} : { 'auto-compaction-retention': 24 };
 }
 
-/** As variables: of a value that it cannot read in a flag, etcd says nothing in its last words but how it is called. */
+/** Variables instead of flags: after an invalid flag, the termination message has only etcd's usage text. */
 export const settingVariables = (spec: Pick<EtcdSpec, 'config' | 'pod'>): { name: string; value: string }[] =>
   Object.entries({ ...defaultsFor(spec), ...spec.config })
     .map(([name, value]) => ({ name: variableOf(name), value: String(value) }))

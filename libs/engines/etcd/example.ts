@@ -7,17 +7,17 @@ export const example: Example = {
   servers,
   tries: [
     [
-      'Look at it; describe says what was done and why:',
+      'Inspect the cluster; describe shows what was done and why:',
       'kubectl get etcd,pods && kubectl describe etcd example-etcd-cluster',
     ],
     [
-      'Write and read with etcd itself:',
+      'Write and read with etcdctl:',
       'kubectl exec example-etcd-cluster-1 -- etcdctl put greeting hello',
       'kubectl exec example-etcd-cluster-3 -- etcdctl get greeting',
     ],
     ['Scale it to five members:', 'kubectl scale etcdcluster example-etcd-cluster --replicas=5'],
     [
-      'Take a member away and watch it heal:',
+      "Delete a member's pod and watch the cluster recover:",
       'kubectl delete pod example-etcd-cluster-1 --wait=false && npx quorate status --watch',
     ],
   ],

@@ -6,7 +6,6 @@ import type { DatabaseFile } from './database.ts';
 
 export type EtcdFacts = Facts<MemberFact>;
 
-/** What a member of etcd answered. */
 export interface MemberFact {
   status: Answer<{
     memberId: string;
@@ -15,29 +14,31 @@ export interface MemberFact {
     version: string;
     isLearner: boolean;
     alarms: EtcdAlarm[];
-    /** Told while it knows no leader, as of who is left the one with more is newer: how many changes it knows to be agreed on. */
+    /** The Raft commit index. Set only without a leader, to show which survivor is the most recent. */
     changes?: string;
-    /** What it knows to be agreed on, and has yet to apply. */
+    /** Entries that are committed but not applied. */
     behind?: Behind;
-    /** More than half of its database file is free, and that is a lot. */
+    /** The database file is large and more than half free. */
     isFragmented?: true;
-    /** Told while a database is full. Else it changes with every write, and no cluster would ever be found at rest. */
+    /**
+     * Set only during NOSPACE. Otherwise every write would change the facts, and no cluster would reach steady state.
+     */
     database?: DatabaseFile;
   }>;
-  /** Whether a linearizable read through this member succeeded: it reaches quorum. */
+  /** Whether a linearizable read through this member succeeded. */
   quorum: Answer<true>;
-  /** It answers nobody without a name. */
+  /** Authentication is enabled. */
   asksForUser?: true;
   /** The members as this one lists them; with `quorum.ok` the list is at least as new as that read. */
   members: Answer<EtcdMember[]>;
 }
 
 /**
- * Whether the member found an empty folder and could not begin with it, by etcd's own last words. A seed learns from the
- * others that it has been a member before; a newcomer, that its initial cluster is out of date. One that has begun before finds
- * itself in no cluster (see `firstStart` in start.ts). One that Quorate made earlier looks for the others in vain. The same words from a
- * newcomer only say that it does not reach the others yet: they check its certificate by the DNS, which may not know the
- * pod so soon. Kubernetes starts it again.
+ * Whether the termination message shows that etcd could not start on an empty data directory. A seed is told that it
+ * was already bootstrapped, and a new member that its initial cluster is outdated. A member that has started before
+ * finds itself in no cluster (see `firstStart` in start.ts), or fails to reach peers if its pod is from an earlier
+ * release. For a new member, unreachable peers are transient: they verify its certificate through DNS, which may not
+ * have the pod yet. Kubernetes restarts it.
  */
 export const isDataGone = ({ trouble }: Pick<PodFact, 'trouble'>, isNewcomer = false): boolean =>
   (isNewcomer ? refused : refusedOrAlone).test(trouble ?? '');

@@ -2,7 +2,7 @@ import type { Margin } from '../../reconciler/contract.ts';
 import type { EtcdFacts } from './facts.ts';
 import { membershipOf, quorumOf, rememberedMembers } from './topology.ts';
 
-/** How far the cluster is from losing quorum: the voters that reach it, against the majority that it takes. Pure. */
+/** Compares the healthy voters with the quorum size. Pure. */
 export function margin(facts: EtcdFacts): Margin | undefined {
   const uid = facts.resource?.uid;
   if (uid === undefined) return undefined;

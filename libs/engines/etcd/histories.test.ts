@@ -22,7 +22,7 @@ import { type EtcdLikeness, etcdLikeness } from './simulator/simulator.ts';
 import { joiningIn, judged, nameOf, notesOf, type Truth } from './testing/judge.ts';
 import { isTlsUrl } from './tls.ts';
 
-/** No registry has it before the story is over. */
+/** No registry has this image until the scenario ends. */
 const missing = '3.5.99';
 const versions = [
   ...['3.2.13', '3.3.10', '3.4.23', '3.4.30', '3.5.16', '3.5.17', '3.5.26', '3.6.1'],
@@ -30,7 +30,7 @@ const versions = [
 ];
 const repositories = ['quay.io/coreos/etcd', 'registry-1.example/etcd', 'registry-2.example/etcd'];
 
-/** Secrets that somebody else has made, and how the spec names them. */
+/** User-provided Secrets, and the spec that references them. */
 const authority = await createAuthority('somebody', { notBefore: new Date(0), notAfter: new Date(1e12) });
 const issued = await authority.issue({
   commonName: 'all',
@@ -54,16 +54,16 @@ const givenTls = {
   },
 };
 
-/** After so many looks at the cluster, one is the beginning of a forecast. */
+/** One in this many observations also starts a forecast. */
 const looksPerForecast = 10;
 
 interface EtcdStory extends Story<EtcdSpec> {
   truth: Truth;
-  /** All that was recorded before. */
+  /** Every earlier stored state. */
   earlierNotes: string[];
 }
 
-/** Now and then etcd refuses a change of its members, as it does for seconds after one was connected anew. */
+/** Randomly refuses membership changes, as etcd does for seconds after a member connects. */
 function refusing(connect: Connect): Connect {
   let changes = 0;
   const mayRefuse = (endpoint: string) => {
@@ -87,7 +87,7 @@ function refusing(connect: Connect): Connect {
   };
 }
 
-/** What a person does with etcdctl, in a cluster that has formed. */
+/** A manual etcdctl operation on a bootstrapped cluster. */
 async function byHand(
   { node, truth, truth: { likeness } }: EtcdStory,
   run: (client: EtcdClient, members: EtcdMember[]) => Promise<unknown> | undefined,
@@ -120,7 +120,7 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
     ),
   edits: {
     sizeChanged: (spec, pick) => ({ ...spec, size: 1 + (pick % 7) }),
-    // It is then that a member is taken out while others may be down.
+    // Removes a member while others may be down.
     oneMemberLess: (spec) => ({ ...spec, size: Math.max(1, spec.size - 1) }),
     versionChanged: (spec, pick) => ({ ...spec, version: versions[pick % versions.length] ?? '' }),
     repositoryChanged: (spec, pick) => ({ ...spec, repository: repositories[pick % 3] ?? '' }),
@@ -133,7 +133,7 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
       ...spec,
       ...[{}, { tls: {} }, { tls: {} }, { TLS: givenTls }][pick % 4],
     }),
-    // Its value is what other things are called or say, so that hiding it in a record could change them.
+    // The value collides with other names and texts, so redacting it in a record could corrupt them.
     variableChanged: (spec, pick) => ({
       ...spec,
       pod: { ...spec.pod, etcdEnv: [{ name: 'A', value: ['', 'etcd', '3.4.23', 'example-1'][pick % 4] }] },
@@ -148,13 +148,13 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
       pod.metadata.deletionTimestamp ??= new Date(0).toISOString();
       delete node.disks().get(pod.metadata.name)?.['etcd'];
     },
-    /** As a careful person does, that is not while another member is joining. */
+    /** Like a careful user, not while another member is joining. */
     memberAddedByHand: (story, pick) =>
       byHand(story, (client, members) => {
         if (members.length < 2 || joiningIn(members).length > 0) return undefined;
         return client.addMember([`http://by-hand-${pick}:2380`], { learner: pick % 2 === 0 });
       }),
-    /** A careful person looks whether the rest keeps quorum. */
+    /** A careful user checks that the rest keeps quorum. */
     memberRemovedByHand: (story, pick) =>
       byHand(story, (client, members) => {
         const member = members[pick % members.length];
@@ -180,7 +180,7 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
         );
         return client.moveLeader(voters[pick % voters.length]?.id ?? '');
       }),
-    /** Somebody applies a file of the resource that was saved earlier. */
+    /** A user applies an older saved copy of the resource. */
     async earlierNotesApplied({ node, earlierNotes }, pick) {
       const notes = earlierNotes[pick % Math.max(1, earlierNotes.length)];
       const patch = { metadata: { annotations: { [notesAnnotation]: notes } } };
@@ -205,7 +205,7 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
     const observe: Engine['observe'] = async (context) => {
       const facts = await engine.observe(context);
       looks += 1;
-      // One that works and that only we cannot reach looks as if it were down.
+      // A healthy member that only Quorate cannot reach looks down.
       const { members } = facts as EtcdFacts;
       const isSeen = likeness.members() && likeness.live().every((name) => members[name]?.status.ok);
       if (looks % looksPerForecast === 0 && isSeen) {
@@ -238,31 +238,33 @@ const stories: Stories<EtcdSpec, EtcdStory> = {
   },
 };
 
-/** What is observed of a cluster with quorum is enough for a world ahead that is planned for alike. */
+/** With quorum, a simulation built from the observation must produce the same plan. */
 async function unlikeAhead(engine: Engine, observed: Observed): Promise<string[]> {
   const told = (facts: unknown) => {
     const { reason, message, steps } = decide(engine, { ...observed, deleting: false, facts }).plan;
     return [reason, message, ...steps.map(({ step, subject }) => `${step} ${subject}`)].join('; ');
   };
   const [now, ahead] = [told(observed.facts), told(await engine.simulate?.(observed)?.facts())];
-  return now === ahead ? [] : [`ahead it is "${ahead}", and now "${now}"`];
+  return now === ahead ? [] : [`the simulation plans "${ahead}", but the real plan is "${now}"`];
 }
 
-/** Who is looked for in what led to a plan is found by these fields. */
+/** Searches for a member's plans use these fields, not the message. */
 function namedInWordsAlone({ message, about = [], steps }: Plan): string[] {
   const told = [...about, ...steps.map(({ subject }) => subject)];
   const named = message.match(/example-\d+/g) ?? [];
-  return named.filter((name) => !told.includes(name)).map((name) => `${name} is only in words: ${message}`);
+  return named
+    .filter((name) => !told.includes(name))
+    .map((name) => `${name} appears only in the message: ${message}`);
 }
 
 /**
- * Size and version are reached, or no rule allows the version, or fewer than three members cannot be brought to it; all
- * members run, nothing is left over, and the plan says so.
+ * Size and version are reached, unless the version is refused or there are fewer than three members. All members run,
+ * no objects are left over, and the plan agrees.
  */
 function isAtGoal({ node, likeness }: Truth, spec: EtcdSpec, { reason, blocked }: Plan): boolean {
   const names = likeness.members()?.map(nameOf).sort() ?? [];
   const isLabelled = ({ metadata }: KubeObject) => Object.keys(metadata.labels ?? {}).length > 0;
-  // What somebody has taken the labels off after its member was removed is found by nobody.
+  // An object whose labels were stripped after its member was removed cannot be found.
   const kept = (kind: 'pod' | 'claim' | 'service' | 'budget') =>
     node.kube
       .kept(resourceTypes[kind])
@@ -274,7 +276,7 @@ function isAtGoal({ node, likeness }: Truth, spec: EtcdSpec, { reason, blocked }
   const images = node.running().flatMap(({ name, image }) => (names.includes(name) ? [image] : []));
   const isReached = images.every((image) => image.endsWith(`:v${spec.version}`));
   const isTls = likeness.members()?.every(({ peerUrls }) => peerUrls.every(isTlsUrl));
-  // Of fewer than three members none is taken away to be brought to a changed spec.
+  // With fewer than three members, there is no rolling update.
   const isAsAsked =
     spec.size < 3 ||
     (isTls === (spec.tls !== undefined || spec.TLS !== undefined) &&
@@ -298,7 +300,7 @@ function isAtGoal({ node, likeness }: Truth, spec: EtcdSpec, { reason, blocked }
   );
 }
 
-/** Files are as small as they can be, and where there is room no alarm is left. */
+/** Files are defragmented, and no alarm remains if there is space. */
 function isCaredFor({ databases, files }: EtcdLikeness, { size, version, config }: EtcdSpec): boolean {
   if (size < 3 || mostInUse(version) === 0) return true;
   const hasRoom = databases.inUseBytes < Number(config?.['quota-backend-bytes'] ?? 2 ** 31) / 2;
@@ -306,5 +308,5 @@ function isCaredFor({ databases, files }: EtcdLikeness, { size, version, config 
   return isSmall && (databases.full.length === 0 || !hasRoom);
 }
 
-test('whatever happens, no acknowledged data is lost, no step takes quorum away, and the cluster becomes what is asked for', () =>
+test('under random faults, no acknowledged data is lost, no step breaks quorum, and the cluster converges', () =>
   tellStories(stories, 60));

@@ -8,7 +8,7 @@ import { etcdRules } from './rules.ts';
 import { etcdLikeness } from './simulator/simulator.ts';
 import { etcdSteps } from './steps/index.ts';
 
-/** etcd. runbook.ts says how it is operated. */
+/** The etcd engine. Start reading at runbook.ts. */
 export const engine = defineEngine({
   planner,
   rules: etcdRules,

@@ -5,7 +5,7 @@ export const servers: Servers = {
   image: 'etcd',
   packages: ['etcd-server', 'etcd-client'],
   releases: { '3.4.23': 'bookworm', '3.5.16': 'trixie' },
-  // A machine may have the server alone, and the example needs its client.
+  // A machine may have only the server, and the example needs etcdctl.
   versionCommand: ['sh', '-c', 'command -v etcdctl >/dev/null && etcd --version'],
   variables: { ETCD: 'etcd', ETCDCTL: 'etcdctl' },
   scripts: ['etcd', 'etcdctl'].map((name) => join(import.meta.dirname, 'sandbox', name)),

@@ -5,8 +5,8 @@ import { type WorldSketch, well, worldOf } from './testing/world.ts';
 
 const answersIn = (sketch: WorldSketch) => etcd.look?.answers(worldOf(sketch).facts);
 
-describe('what a look at etcd knows', () => {
-  test('of a cluster that is well: where each member answers, and all that it said', () => {
+describe('the health poll baseline of etcd', () => {
+  test("has each member's address and status in a healthy cluster", () => {
     const { facts } = worldOf({ members: well(1, 2, 3) });
     const answers = etcd.look?.answers(facts);
     assert.deepEqual(Object.keys(answers ?? {}), ['example-1', 'example-2', 'example-3']);
@@ -15,25 +15,25 @@ describe('what a look at etcd knows', () => {
   });
 
   const doubtful: Record<string, WorldSketch> = {
-    'a member does not answer': { members: [...well(1, 2), { number: 3, silent: true }] },
+    'a member does not respond': { members: [...well(1, 2), { number: 3, silent: true }] },
     'no member reaches quorum': { members: well(1, 2, 3), quorum: false },
-    'a pod is going': { members: [...well(1, 2), { number: 3, pod: 'deleting' }] },
-    // Its node may be why, of which no event tells.
+    'a pod is terminating': { members: [...well(1, 2), { number: 3, pod: 'deleting' }] },
+    // The cause may be its node, which triggers no event.
     'a pod is not ready': { members: [...well(1, 2), { number: 3, podFact: { ready: false } }] },
     'a pod has no address': { members: [...well(1, 2), { number: 3, podFact: { ip: null } }] },
-    'there is nobody to ask': { size: 1, members: [] },
+    'there are no members to poll': { size: 1, members: [] },
     'pods could not be read': { members: well(1), facts: () => ({ pods: { ok: false, error: 'gone' } }) },
-    'claims could not be read': { members: well(1), facts: () => ({ claims: { ok: false, error: '429' } }) },
+    'PVCs could not be read': { members: well(1), facts: () => ({ claims: { ok: false, error: '429' } }) },
     'services could not be read': {
       members: well(1),
       facts: () => ({ services: { ok: false, error: '429' } }),
     },
-    'budgets could not be read': {
+    'PDBs could not be read': {
       members: well(1),
       facts: () => ({ budgets: { ok: false, error: '429' } }),
     },
   };
   for (const [why, sketch] of Object.entries(doubtful)) {
-    test(`nothing where ${why}`, () => assert.equal(answersIn(sketch), undefined));
+    test(`is absent if ${why}`, () => assert.equal(answersIn(sketch), undefined));
   }
 });

@@ -3,18 +3,17 @@ import type { EtcdSpec } from './resource.ts';
 
 /** Addresses of etcd's members. */
 
-/** Folders in that of a member's volume: its data, and the same while it is made of a backup. */
+/** The data directory, and its staging directory during a restore. */
 export const dataIn = (folder: string): string => `${folder}/data`;
 export const restoredIn = (folder: string): string => `${folder}/restored`;
 
-/** The file that a backup consists of. */
 export const snapshotName = 'snapshot.db';
 
 export const clientPort = 2379;
 export const peerPort = 2380;
-/** Where members listen to others that speak TLS. It is not that of before, so that both are open while one takes the place of the other. */
+/** Peer TLS has its own port, so that both listeners are open during a migration. */
 export const peerTlsPort = 2382;
-/** Where health and metrics are for those who have no certificate, while clients speak TLS. */
+/** Serves health and metrics without a certificate while client TLS is on. */
 export const metricsPort = 2381;
 
 function hostOf(cluster: ClusterName, spec: EtcdSpec, number: number): string {
@@ -31,10 +30,7 @@ export const peerUrl = (cluster: ClusterName, spec: EtcdSpec, number: number, is
 export const clientUrl = (cluster: ClusterName, spec: EtcdSpec, number: number, isTls = false): string =>
   `${isTls ? 'https' : 'http'}://${hostOf(cluster, spec, number)}:${clientPort}`;
 
-/**
- * The name of the member that etcd lists under these peer URLs: the first label of the host. A member that has
- * not started yet has no name in etcd, but its peer URL says which it will be.
- */
+/** The first label of the peer URL's host. Unlike etcd's member name, it is known before the member starts. */
 export function nameFromPeerUrls(peerUrls: string[]): string {
   const first = [...peerUrls].sort()[0] ?? '';
   return URL.canParse(first) ? (new URL(first).hostname.split('.')[0] ?? '') : '';

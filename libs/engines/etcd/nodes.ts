@@ -14,7 +14,7 @@ export const survives: Survives<World> = ({ membership }, lost) =>
   membership.healthy.filter(({ name }) => !lost.includes(name)).length >= quorumOf(membership.voters.length);
 
 export const whyIrreplaceable: WhyIrreplaceable<World> = (world, name) => {
-  if (!survives(world, [name])) return 'the others have no quorum';
+  if (!survives(world, [name])) return 'the other members have no quorum';
   const isJoining = world.membership?.members.some(
     (each) => each.name !== name && (each.isLearner || !each.started),
   );
@@ -35,7 +35,7 @@ export const switchover: Situation<QuorateWorld> = {
     const because = whyLeaving(world, leader?.pod);
     const [heir] = staying(world, healthy);
     if (!leader || !because || !heir) return undefined;
-    const why = `leadership goes from ${leader.name} to ${heir.name}, because ${because}`;
+    const why = `transferring leadership from ${leader.name} to ${heir.name}, because ${because}`;
     return {
       message: why,
       about: [leader.name],

@@ -4,13 +4,12 @@ import type { AddMember, RemoveMember } from './steps/membership.ts';
 import type { World } from './world.ts';
 
 /**
- * How many pods must stay ready: all but one, or all where fewer than three members vote, so that the loss of one
- * more could take quorum away. Learners count as pods and never as voters, and so does a pod that etcd does not
- * list any more until it is gone: it may still be ready, and must not make up for a voter. `undefined` without quorum,
- * since nobody knows then who the members are.
+ * The PDB's minAvailable: all pods but one, or all with fewer than three voters. Learners and the pods of removed
+ * members count as pods, never as voters: they may be ready, and must not stand in for a voter. `undefined` without
+ * quorum, because the membership is then unknown.
  *
- * What this pass changes counts already, as far as it makes the number higher: a newcomer may vote before its pod is
- * ready, and one that is removed or restarted stays ready for a moment. What makes it lower waits for the next pass.
+ * Steps of this reconcile that raise the number count immediately: a new member may vote before its pod is ready, and a
+ * removed or restarted one stays ready briefly. Decreases wait for the next reconcile.
  */
 export function leastReady({ membership, pods }: World, steps: Step[] = []): number | undefined {
   if (!membership) return undefined;
@@ -24,7 +23,7 @@ export function leastReady({ membership, pods }: World, steps: Step[] = []): num
     ...added,
   ]);
   const voters = membership.voters.length - removed.length;
-  // A voter is restarted now, or was just told to, and its pod is still ready as the one that it was.
+  // A voter is about to restart, and its pod is still ready from the old container.
   const isRestarting =
     steps.some(({ step, disruptive }) => disruptive && ['setImage', 'deletePod'].includes(step)) ||
     pods.some(isBeforeChange);

@@ -11,7 +11,7 @@ const labels = { labels: { team: 'b' } };
 const resources = { resources: { limits: { memory: '2Gi' } } };
 const fixed = { podFact: { hasFixedSize: true as const } };
 
-/** Members that were made before the spec was changed. */
+/** Members created before the spec changed. */
 const older = (...numbers: number[]): Sketch[] => numbers.map((number) => madeFor(number, undefined));
 
 const planWith = (members: Sketch[], pod: object, claims = true, size = members.length) =>
@@ -24,7 +24,7 @@ const planWith = (members: Sketch[], pod: object, claims = true, size = members.
 
 const addedOf = (steps: Step[]) => steps.filter(({ step }) => step === 'addMember').length;
 
-test('a pod is made again for the spec of now, followers first, while all others reach quorum', () => {
+test('outdated pods are recreated, followers first, while all other members have quorum', () => {
   const plan = planWith(older(1, 2, 3), labels);
   assert.deepEqual([plan.reason, stepsOf(plan)], ['Renewing', ['deletePod example-2']]);
   const { uid, voter } = firstArgs<DeleteObject & { voter?: Voter }>(plan);
@@ -34,14 +34,14 @@ test('a pod is made again for the spec of now, followers first, while all others
   assert.deepEqual(stepsOf(last), ['moveLeader example-2']);
 });
 
-test('a member whose pod is being deleted may still answer, and no other one goes meanwhile', () => {
+test('no other member is stopped while a terminating one still responds', () => {
   const going = [...older(1), madeFor(2, undefined, { podFact: { deleting: true } }), ...older(3)];
   assert.deepEqual(stepsOf(planWith(going, labels)), []);
   const removed = stepsOf(planWith(going, {}, true, 2));
   assert.ok(!removed.includes('removeMember example-3'), removed.join());
 });
 
-test('another repository restarts a member in its pod, and the next one waits until that has happened', () => {
+test('a new repository restarts members in place, one at a time', () => {
   const spec = { repository: 'mirror.example/etcd' };
   assert.deepEqual(stepsOf(planFor({ members: well(1, 2, 3), spec })), ['setImage example-2']);
   const podFact = { image: 'mirror.example/etcd:v3.4.23', changedFrom: 'container' };
@@ -49,7 +49,7 @@ test('another repository restarts a member in its pod, and the next one waits un
   assert.deepEqual([told.reason, stepsOf(told)], ['Upgrading', []]);
 });
 
-test('other resources restart nobody, also where one member is all there is, unless Kubernetes refuses', () => {
+test('a resource change restarts no member, even a sole one, unless Kubernetes refuses the resize', () => {
   for (const numbers of [[1], [1, 2, 3]]) {
     const plan = planWith(older(...numbers), resources);
     assert.deepEqual(stepsOf(plan), [`resizePod example-${numbers[1] ?? 1}`]);
@@ -60,7 +60,7 @@ test('other resources restart nobody, also where one member is all there is, unl
   assert.deepEqual([alone.reason, alone.steps], ['Healthy', []]);
 });
 
-test('a member without a claim is replaced: another one is added first, and then it goes', () => {
+test('a member without a PVC is replaced by adding the new member first', () => {
   const added = planWith(older(1, 2, 3), labels, false);
   assert.deepEqual([added.reason, addedOf(added.steps)], ['Renewing', 1]);
   const joining = { ...madeFor(4, labels), learner: true as const };
@@ -75,7 +75,7 @@ test('a member without a claim is replaced: another one is added first, and then
   assert.deepEqual(stepsOf(planWith(last, labels, false, 3)), ['moveLeader example-4']);
 });
 
-test('of fewer than three members none is taken away for a change', () => {
+test('with fewer than three members, none is stopped for a change', () => {
   for (const claims of [true, false]) {
     for (const members of [older(1), older(1, 2)]) {
       const { reason, steps, blocked } = planWith(members, labels, claims);
@@ -84,7 +84,7 @@ test('of fewer than three members none is taken away for a change', () => {
   }
 });
 
-test('what admission has added to a pod is no change of the spec', () => {
+test('what admission adds to a pod is not a spec change', () => {
   const { spec } = worldOf({ size: 1, spec: { pod: { etcdEnv: [{ name: 'A', value: '1' }] } } });
   const members = [1, 2, 3].map((number): Sketch => {
     const object = podFor(spec, number);

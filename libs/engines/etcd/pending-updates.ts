@@ -3,7 +3,7 @@ import { type Renewal, renewalOf } from '../../members/situations/rolling-update
 import type { Member, PodMember } from './topology.ts';
 import type { QuorateWorld } from './world.ts';
 
-/** Members that are not as the spec of now asks for: in their version or in anything else. */
+/** Members whose version or pod differs from the current spec. */
 
 export interface Behind {
   member: PodMember;
@@ -17,18 +17,17 @@ export const behindOf = (world: QuorateWorld): Behind[] =>
     return renewal ? [{ member: { ...member, pod }, renewal }] : [];
   });
 
-/** Its pod must be made again, and no claim keeps its data: only another member can take its place. */
+/** The pod must be recreated and has no PVC, so the member must be replaced. */
 export const isReplaced = ({ member, renewal }: Behind): boolean =>
   renewal.by === 'pod' && !isKept(member.claim);
 
-/** Its claim is being deleted, and keeps its data only for as long as its pod is there. */
+/** The PVC is terminating, and lasts only as long as the pod. */
 export const losesClaim = ({ pod, claim }: Member): boolean =>
   Boolean(pod?.claimName) && claim !== undefined && !isKept(claim);
 
 /**
- * The members whose place others are to take. The newcomer is added first: were the old one taken out before, the loss of
- * one more pod until then could be that of quorum, and without claims that is for ever. Of fewer than three members
- * none is replaced, since the loss of one is that of quorum at any time.
+ * Members to replace. The replacement is added first: after a removal, one more lost pod could break quorum,
+ * permanently if there are no PVCs. With fewer than three members none is replaced, because any loss breaks quorum.
  */
 export function replaced(world: QuorateWorld): Member[] {
   const { voters } = world.membership;
@@ -37,6 +36,6 @@ export function replaced(world: QuorateWorld): Member[] {
   return voters.filter((voter) => losesClaim(voter) || outdated.some(({ member }) => member.id === voter.id));
 }
 
-/** How many voters there may be: one more than wanted while it is to take the place of another. */
+/** One extra voter is allowed during a replacement. */
 export const mostVoters = (world: QuorateWorld): number =>
   world.spec.size + (replaced(world).length > 0 ? 1 : 0);

@@ -3,5 +3,5 @@ import { margin } from './fault-tolerance.ts';
 import { etcdRules } from './rules.ts';
 import { plan } from './runbook.ts';
 
-/** Raise the version with every change of what the runbook decides. */
+/** Increment the version whenever the runbook's decisions change. */
 export const planner = { ...plannerFor(etcdRules, 12, plan), margin };

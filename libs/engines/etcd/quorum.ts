@@ -5,7 +5,7 @@ import { type Member, type Membership, quorumOf } from './topology.ts';
  * reconfiguration guide: change one member at a time, and only while a majority is healthy).
  */
 
-/** Whether the rest keeps quorum, counted by members that answer now, when `member` is gone. */
+/** Whether the remaining healthy voters keep quorum without `member`. */
 export function mayRemove(membership: Membership, member: Member): boolean {
   if (member.isLearner) return true;
   const rest = membership.voters.length - 1;
@@ -13,15 +13,14 @@ export function mayRemove(membership: Membership, member: Member): boolean {
   return rest > 0 && healthyRest >= quorumOf(rest);
 }
 
-/** Whether quorum holds after a learner that answers becomes a voter. */
+/** Whether quorum holds after a healthy learner is promoted. */
 export function mayPromote(membership: Membership): boolean {
   return membership.healthy.length + 1 >= quorumOf(membership.voters.length + 1);
 }
 
 /**
- * Whether a member may be added. As a learner it does not vote before it is promoted. Where etcd has no
- * learners it votes at once, before it has started; from one member to two there is no way to do that with
- * quorum in between, so that one step is allowed, as etcd allows it.
+ * A learner does not vote until it is promoted. Without learner support, a new member counts before it starts. Growing
+ * from one member to two then always interrupts quorum, so that step is allowed, as in etcd itself.
  */
 export function mayAdd(membership: Membership, learner: boolean): boolean {
   if (learner) return mayPromote(membership);
@@ -29,12 +28,11 @@ export function mayAdd(membership: Membership, learner: boolean): boolean {
   return healthy.length >= quorumOf(voters.length + 1) || (voters.length === 1 && healthy.length === 1);
 }
 
-/** Whether the others keep quorum, counted by members that answer now, while `member` restarts. */
+/** Whether the other healthy voters keep quorum while `member` restarts. */
 export function mayRestart({ voters, healthy }: Membership, member: Member): boolean {
   const others = healthy.filter((other) => other.id !== member.id);
   return member.isLearner || others.length >= quorumOf(voters.length);
 }
 
-/** "2 of 3 members answer" */
 export const health = (membership: Membership): string =>
   `${membership.healthy.length} of ${membership.voters.length} voting members reach quorum`;

@@ -4,16 +4,16 @@ import type { EtcdClient } from './client/client.ts';
 import { askMember } from './client/facts.ts';
 import { tie } from './replication.ts';
 
-/** The fact of a follower that has applied so many of 5,000 entries. */
+/** A follower that has applied this many of 5,000 entries. */
 function factWith(raftAppliedIndex: string) {
   const status = { memberId: 'b', leaderId: 'a', alarms: [], raftIndex: '5000', raftAppliedIndex };
   const client = { status: async () => status, readLinearizable() {}, members: async () => [], close() {} };
   return askMember(() => client as unknown as EtcdClient)('b:2379', new AbortController().signal);
 }
 
-test('a member is behind by what it has yet to apply, and a little of that changes no fact', async () => {
+test('lag is the number of unapplied entries, and a small lag changes no fact', async () => {
   const { lag, behind } = tie(await factWith('2500'), 'b', {});
   assert.deepEqual({ lag, behind }, { lag: 'behind', behind: { over: 1000, unit: 'entries' } });
   assert.deepEqual(await factWith('4900'), await factWith('5000'));
-  assert.equal(tie(await factWith('0'), 'b', {}).lag, 'in step', 'before 3.4 it does not tell');
+  assert.equal(tie(await factWith('0'), 'b', {}).lag, 'in step', 'not reported before 3.4');
 });

@@ -1,7 +1,7 @@
 import type { Tie } from '../../reconciler/contract.ts';
 import type { MemberFact } from './facts.ts';
 
-/** A member follows whom it names as the leader. A read through it shows that it has all that was agreed on. */
+/** A member follows the leader that it reports. A linearizable read proves that it has every committed entry. */
 export function tie({ status, quorum }: MemberFact, _name: string, all: Record<string, MemberFact>): Tie {
   if (!status.ok || status.value.leaderId === status.value.memberId) return {};
   const { leaderId, isLearner, behind } = status.value;

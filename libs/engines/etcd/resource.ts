@@ -53,7 +53,7 @@ const pod = podSpec(['app', 'etcd_'])
 
 const secretName = (description: string) => z.string().min(1).optional().describe(description);
 
-/** Certificates in Secrets that somebody else makes, under the names of the coreos etcd-operator. */
+/** User-provided certificates, with the field names of the CoreOS etcd-operator. */
 const givenTls = z
   .object({
     static: z
@@ -78,7 +78,6 @@ const givenTls = z
   .optional()
   .describe('Enables TLS with certificates that you provide. To have certificates issued, use spec.tls.');
 
-/** The most members that a cluster can have. */
 export const mostMembers = 7;
 
 const fields = z.object({
@@ -123,12 +122,12 @@ export const etcdSpec = fields.superRefine((spec, context) => {
   const problem = (path: string[], message: string) => context.addIssue({ code: 'custom', path, message });
   for (const { name, message } of conflicts(spec)) problem(['config', name], message);
   if (isForcing(spec))
-    problem(['pod', 'etcdEnv'], 'members would lose their data by ETCD_FORCE_NEW_CLUSTER: remove it');
+    problem(['pod', 'etcdEnv'], 'members would lose their data with ETCD_FORCE_NEW_CLUSTER: remove it');
   if (made && given?.static)
-    problem(['TLS'], 'certificates are either made (tls) or given (TLS): remove one');
+    problem(['TLS'], 'certificates are either issued (tls) or provided (TLS): remove one');
   const { member: { serverSecret } = {}, operatorSecret } = given?.static ?? {};
   if ((serverSecret === undefined) !== (operatorSecret === undefined))
-    problem(['TLS', 'static'], 'member.serverSecret and operatorSecret go together: name both, or none');
+    problem(['TLS', 'static'], 'member.serverSecret and operatorSecret go together: set both or neither');
 });
 
 export type EtcdSpec = z.infer<typeof etcdSpec>;
@@ -170,8 +169,8 @@ export const etcdStatus = observedStatus(conditionTypes).extend({
 });
 
 /**
- * What all kinds of that operator have in common. Who looks after which clusters goes by its rule, too
- * (pkg/controller/informer.go, `managed`), but that an operator for every namespace may take them all.
+ * Shared by that operator's kinds. Its scope rule applies too (pkg/controller/informer.go, `managed`), except that an
+ * operator for all namespaces may manage every cluster.
  */
 export const coreosApi = {
   group: 'etcd.database.coreos.com',

@@ -7,7 +7,6 @@ import { tie } from './replication.ts';
 import { type EtcdSpec, etcdResource, mostMembers } from './resource.ts';
 import { etcdState } from './state.ts';
 
-/** What has to be known of etcd to make its members. */
 export const etcdRules: Rules<EtcdSpec, MemberFact, Start> = {
   name: 'etcd',
   resource: etcdResource,

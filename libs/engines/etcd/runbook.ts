@@ -17,14 +17,14 @@ import { withTls } from './tls.ts';
 import { membershipOf } from './topology.ts';
 import type { QuorateWorld, Situation, World } from './world.ts';
 
-/** Situations of a cluster whose members a quorum vouches for. */
+/** Situations that need a membership confirmed by a quorum. */
 const withQuorum = (situations: Situation<QuorateWorld>[]): Situation[] =>
   situations.map(({ reason, decide }) => ({
     reason,
     decide: ({ membership, ...world }) => membership && decide({ ...world, membership }),
   }));
 
-/** Situations of a cluster that has formed: whatever is decided, its services, budget and labels are kept as they should be. */
+/** Situations of a bootstrapped cluster. Each also ensures the Services, PDB and labels. */
 const formed = (situations: Situation[]): Situation[] =>
   situations.map(({ reason, decide }) => ({
     reason,
@@ -34,17 +34,13 @@ const formed = (situations: Situation[]): Situation[] =>
     },
   }));
 
-/**
- * How etcd is operated: every situation, in order of precedence. Each decides a few steps, of which at most one is
- * disruptive. Of the last two lists, the first is for a cluster with quorum, and the second for one without.
- */
+/** The etcd runbook, in order of precedence. Each situation plans a few steps, at most one of them disruptive. */
 const runbook: Situation[] = [
   ...birth,
   ...formed(withQuorum([...versionFirst, ...members, switchover, ...size])),
   ...formed(noQuorum),
 ];
 
-/** Decides what to do for an etcd cluster. Pure. */
 export const plan = planBy<EtcdSpec, MemberFact, World>({
   rules: etcdRules,
   see: (world) =>

@@ -17,7 +17,7 @@ const etcdEnv = [
   { name: 'PASSWORD', value: canary },
 ];
 
-test('a value that others things are named after changes nothing that is done or said, and no secret is in a record', async () => {
+test('a secret value that collides with other names changes no step or message, and no secret is recorded', async () => {
   const kube = createMemoryKube();
   kube.put(etcdResourceType, {
     apiVersion: 'etcd.database.coreos.com/v1beta2',
@@ -51,7 +51,7 @@ test('a value that others things are named after changes nothing that is done or
   assert.deepEqual(
     [second.plan?.reason, second.steps],
     ['Seeding', []],
-    'what was made is found as it was made',
+    'the created objects match the spec',
   );
   for (const record of [first, second]) {
     assert.doesNotMatch(JSON.stringify(record), RegExp(canary));

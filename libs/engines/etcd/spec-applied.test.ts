@@ -16,12 +16,12 @@ const podSpec = {
 const conditionFor = (members: Sketch[], spec: Record<string, unknown>) =>
   planFor({ members, spec }).status?.conditions.find(({ type }) => type === 'SpecApplied');
 
-test('while all pods are as the spec asks for, nothing waits', () => {
+test('nothing is pending while all pods match the spec', () => {
   const condition = conditionFor([madeFor(1, podSpec), madeFor(2, podSpec)], { pod: podSpec });
   assert.deepEqual([condition?.status, condition?.reason], ['True', 'AsAsked']);
 });
 
-test('each field that running pods were not made with is named, and so are they', () => {
+test('each unapplied field is named, with the affected pods', () => {
   const changes: [path: string, spec: Record<string, unknown>][] = [
     ['spec.pod.labels', { pod: { ...podSpec, labels: { team: 'b' } } }],
     ['spec.pod.resources', { pod: { ...podSpec, resources: {} } }],
@@ -35,42 +35,42 @@ test('each field that running pods were not made with is named, and so are they'
     const condition = conditionFor([madeFor(1, podSpec), madeFor(2, podSpec)], spec);
     assert.deepEqual([condition?.status, condition?.reason], ['False', 'PodsOlder'], path);
     assert.ok(
-      condition?.message.startsWith(`${path}: changed since example-1, example-2 were made`),
+      condition?.message.startsWith(`${path}: changed since example-1, example-2 were created`),
       condition?.message,
     );
   }
 });
 
-test('what asks for nothing is no change', () => {
+test('an empty setting is not a change', () => {
   const empty = { labels: {}, tolerations: [], affinity: {}, antiAffinity: false, ClusterDomain: '' };
   assert.equal(conditionFor([madeFor(1, undefined)], { pod: empty })?.status, 'True');
 });
 
-test('only the pods of before are named', () => {
+test('only the outdated pods are named', () => {
   const spec = { pod: { ...podSpec, labels: { team: 'b' } } };
   const condition = conditionFor([madeFor(1, podSpec), madeFor(2, spec.pod)], spec);
-  assert.match(condition?.message ?? '', /^spec\.pod\.labels: changed since example-1 was made/);
+  assert.match(condition?.message ?? '', /^spec\.pod\.labels: changed since example-1 was created/);
 });
 
-test('of fewer than three members none is taken away, and what a person can do loses no data', () => {
+test('with fewer than three members none is stopped, and the advice loses no data', () => {
   const spec = { pod: { labels: { team: 'b' } } };
   const alone = conditionFor([madeFor(1, undefined)], spec);
-  assert.match(alone?.message ?? '', /set spec\.size to 3, and back to 1 when this condition holds$/);
+  assert.match(alone?.message ?? '', /set spec\.size to 3, and back to 1 when this condition is True$/);
   const three = conditionFor(
     [1, 2, 3].map((number) => madeFor(number, undefined)),
     spec,
   );
-  assert.match(three?.message ?? '', /changed one after another/);
+  assert.match(three?.message ?? '', /updated one at a time/);
 });
 
-test('while the members elect nobody is told to do anything', () => {
+test('no action is advised during an election', () => {
   const members = [1, 2, 3].map((number) => madeFor(number, undefined));
   const plan = planFor({ members, quorum: false, spec: { pod: { labels: { team: 'b' } } } });
   const { message = '' } = plan.status?.conditions.find(({ type }) => type === 'SpecApplied') ?? {};
-  assert.match(message, /changed when the members reach quorum$/);
+  assert.match(message, /updated once they have quorum$/);
 });
 
-test('fields without an effect are named, whatever else', () => {
+test('ignored fields are always named', () => {
   const condition = conditionFor([madeFor(1, undefined)], { pod: { busyboxImage: 'busybox:1.28' } });
   assert.equal(condition?.status, 'True');
   assert.match(
@@ -79,7 +79,7 @@ test('fields without an effect are named, whatever else', () => {
   );
 });
 
-test('of pods that do not say what they were made with, nothing is said', () => {
+test('pods that do not record their spec are not reported', () => {
   assert.equal(conditionFor([{ number: 1 }], { pod: podSpec })?.status, 'True');
   assert.equal(
     podFact(etcdRules, {

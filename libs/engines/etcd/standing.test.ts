@@ -6,7 +6,7 @@ import type { Plan } from '../../reconciler/contract.ts';
 import { etcdRules } from './rules.ts';
 import { planFor, type Sketch, type WorldSketch, well } from './testing/world.ts';
 
-/** What the plan does, and how many pods it wants to stay ready where it writes the budget. */
+/** The plan's steps, with minAvailable for a PDB step. */
 const said = (plan: Plan): string[] =>
   plan.steps.map(({ step, args }) => {
     const { spec } = (args as { object?: { spec?: { minAvailable?: number } } }).object ?? {};
@@ -16,14 +16,14 @@ const said = (plan: Plan): string[] =>
 const withoutBudget = (sketch: WorldSketch): string[] =>
   said(planFor({ ...sketch, facts: () => ({ budgets: { ok: true, value: [] } }) }));
 
-test('a formed cluster gets a budget that lets go of one member, where three or more vote', () => {
+test('with three or more voters, the PDB allows one eviction', () => {
   assert.deepEqual(withoutBudget({ members: well(1) }), ['applyBudget 1']);
   assert.deepEqual(withoutBudget({ members: well(1, 2) }), ['applyBudget 2']);
   assert.deepEqual(withoutBudget({ members: well(1, 2, 3) }), ['applyBudget 2']);
   assert.deepEqual(withoutBudget({ members: well(1, 2, 3, 4, 5) }), ['applyBudget 4']);
 });
 
-test('a learner is one more that must stay, and never makes up for a voter', () => {
+test('a learner raises minAvailable, and never stands in for a voter', () => {
   const learner: Sketch = { number: 3, learner: true, silent: true };
   assert.deepEqual(withoutBudget({ members: [...well(1, 2), learner] }), ['applyBudget 3']);
 });
@@ -36,26 +36,26 @@ test('a pod that etcd does not list any more counts until it is gone, because it
   ]);
 });
 
-test('the budget is raised before a member is added, for a newcomer without learners votes at once', () => {
+test('minAvailable is raised before a member is added, because without learners it votes at once', () => {
   assert.deepEqual(said(planFor({ size: 4, members: well(1, 2, 3) })).slice(0, 2), [
     'applyBudget 3',
     'addMember',
   ]);
 });
 
-test('it is raised before the third voter goes, because the other two must both stay', () => {
+test('minAvailable is raised before the third voter is removed, because the other two must stay', () => {
   assert.deepEqual(said(planFor({ size: 2, members: well(1, 2, 3) })), ['applyBudget 3', 'removeMember']);
   assert.deepEqual(said(planFor({ size: 4, members: well(1, 2, 3, 4, 5) })), ['removeMember']);
 });
 
-test('while a member restarts for an upgrade none is let go, also as long as its pod seems ready', () => {
+test('no eviction is allowed while a member restarts for an upgrade, even if its pod still looks ready', () => {
   const plan = planFor({ members: well(1, 2, 3), spec: { version: '3.5.16' } });
   assert.deepEqual(said(plan), ['applyBudget 3', 'setImage']);
   const told: Sketch = { number: 3, podFact: { changedFrom: 'container', containerId: 'container' } };
   assert.deepEqual(withoutBudget({ members: [...well(1, 2), told] }).at(-1), 'applyBudget 3');
 });
 
-test('a budget of another shape is put back after all else, so that a refusal of it holds up no healing', () => {
+test('a modified PDB is restored last, so that a rejection does not delay recovery', () => {
   const changed = planFor({
     members: [...well(1, 2), { number: 3, pod: 'none' }],
     claims: true,
@@ -74,7 +74,7 @@ test('a budget of another shape is put back after all else, so that a refusal of
   assert.deepEqual(said(changed), ['createPod', 'applyBudget 2']);
 });
 
-test('a budget that somebody gave the other kind of limit is made again, because the API server refuses both', () => {
+test('a PDB with maxUnavailable is recreated, because the API server rejects both limits together', () => {
   const edited = disruptionBudget(etcdRules, { namespace: 'default', name: 'example', uid: 'uid' }, 2);
   const { selector } = edited['spec'] as { selector: object };
   const shape = budgetShape({ ...edited, spec: { maxUnavailable: 1, selector } });
@@ -89,7 +89,7 @@ test('a budget that somebody gave the other kind of limit is made again, because
   assert.deepEqual(said(plan), ['deleteBudget', 'applyBudget 2']);
 });
 
-test('labels that were taken off are put back on whatever had them, and no member is taken for lost', () => {
+test('removed labels are restored, and no member is considered lost', () => {
   const unlabelled = { labelled: false };
   const members: Sketch[] = [
     { number: 1, podFact: unlabelled },
@@ -119,6 +119,6 @@ test('labels that were taken off are put back on whatever had them, and no membe
   ]);
 });
 
-test('without quorum the budget is left as it is, because nobody knows who the members are', () => {
+test('without quorum the PDB is unchanged, because the membership is unknown', () => {
   assert.deepEqual(withoutBudget({ members: well(1, 2, 3), quorum: false }), []);
 });

@@ -9,7 +9,7 @@ function condition({ status }: Plan, type: string): Pick<Condition, 'status' | '
   return found && { status: found.status, reason: found.reason };
 }
 
-test('a well cluster is Running, Available, and neither recovering, scaling nor upgrading', () => {
+test('a healthy cluster is Running, Available, and not recovering, scaling or upgrading', () => {
   const plan = planFor({ members: well(1, 2, 3) });
   assert.equal(plan.status?.['phase'], 'Running');
   assert.deepEqual(plan.status?.['members'], { ready: ['example-1', 'example-2', 'example-3'], unready: [] });
@@ -24,14 +24,14 @@ test('while its seeds come up it is Creating and not Available', () => {
   assert.deepEqual(condition(plan, 'Available'), { status: 'False', reason: 'NotBootstrapped' });
 });
 
-test('with a silent member it is Available and recovering', () => {
+test('with an unresponsive member it is Available and Recovering', () => {
   const plan = planFor({ members: [...well(1, 2), { number: 3, silent: true }] });
   assert.equal(condition(plan, 'Available')?.status, 'True');
   assert.deepEqual(condition(plan, 'Recovering'), { status: 'True', reason: 'MemberUnhealthy' });
   assert.deepEqual(plan.status?.['members'], { ready: ['example-1', 'example-2'], unready: ['example-3'] });
 });
 
-test('a member without a pod is no upgrade', () => {
+test('a member without a pod does not count as an upgrade', () => {
   const plan = planFor({ members: [...well(1, 2), { number: 3, pod: 'none' }], claims: true });
   assert.equal(plan.reason, 'MemberReturning');
   assert.equal(condition(plan, 'Upgrading')?.status, 'False');
@@ -44,7 +44,7 @@ test('without quorum it is Failed and says why', () => {
   assert.deepEqual(condition(plan, 'Available'), { status: 'False', reason: 'QuorumLost' });
 });
 
-test('an election does not make it Failed, because it passes', () => {
+test('an election is transient and does not make it Failed', () => {
   const plan = planFor({ members: well(1, 2, 3), quorum: false });
   assert.equal(plan.status?.['phase'], 'Running');
   assert.equal(condition(plan, 'Available')?.status, 'False');
@@ -62,7 +62,7 @@ test('a removed annotation does not make a running cluster look like a new one',
   assert.equal(condition(plan, 'Available')?.status, 'True');
 });
 
-test('every status has the shape that the resource definition promises', () => {
+test("every status matches the CRD's schema", () => {
   const sketches = [
     { size: 3, notes: null },
     { members: well(1, 2, 3) },

@@ -12,8 +12,8 @@ import type { Member } from './topology.ts';
 import type { World } from './world.ts';
 
 /**
- * The status of an EtcdCluster in a situation: what people and `kubectl wait` see. Pure. No text in it is empty:
- * API servers before 1.21 can take an empty text for null, and refuse the whole status.
+ * The status of an EtcdCluster. Pure. It has no empty strings: API servers before 1.21 can treat one as null and reject
+ * the whole status.
  */
 export function statusOf(world: World, reason: string, decided: Decided): ClusterStatus {
   const { membership, notes, cluster, spec } = world;
@@ -40,7 +40,7 @@ export function statusOf(world: World, reason: string, decided: Decided): Cluste
   };
 }
 
-/** While only the record is missing, members that reach quorum tell as well that the cluster has formed. */
+/** Without stored state, a quorum also proves that the cluster is bootstrapped. */
 const isFormed = ({ notes, membership }: World): boolean => notes?.formed ?? membership !== undefined;
 
 /** The lowest that a voting member was started with. */
@@ -50,7 +50,7 @@ const currentVersion = ({ membership }: World, recorded: string): string =>
 const startedWith = ({ changing, runs, assigned }: Member): string[] =>
   [(changing ? runs : assigned) ?? []].flat();
 
-/** What members are being brought to. Without quorum only what was recorded of it is known. */
+/** Without quorum, only the recorded target is known. */
 function upgradeTarget(world: World): string | undefined {
   const { membership, notes } = world;
   if (membership) return targetOf({ ...world, membership });
@@ -68,7 +68,7 @@ function conditions(world: World, reason: string, decided: Decided): Condition[]
     no: [string, string],
   ): Condition => {
     if (holds === undefined)
-      return { type, status: 'Unknown', reason, message: 'not known: etcd asks for a user' };
+      return { type, status: 'Unknown', reason, message: 'unknown: etcd authentication is on' };
     const [conditionReason, text] = holds ? yes : no;
     return { type, status: holds ? 'True' : 'False', reason: conditionReason, message: text };
   };
@@ -77,7 +77,7 @@ function conditions(world: World, reason: string, decided: Decided): Condition[]
   const target = upgradeTarget(world);
   const lowest = currentVersion(world, template.version);
   const upgraded = membership ? restarting({ ...world, membership }, target) : undefined;
-  // A member that restarts because we have asked it to has nothing to recover from.
+  // A planned restart is not a recovery.
   const silent =
     membership?.voters
       .filter((voter) => !voter.healthy && voter.id !== upgraded?.id)
@@ -95,31 +95,31 @@ function conditions(world: World, reason: string, decided: Decided): Condition[]
     condition(
       'Recovering',
       isLocked ? undefined : formed && (!isServing || silent.length > 0),
-      [reason, silent.length > 0 ? `not answering: ${silent.join(', ')}` : message],
-      ['MembersAnswer', formed ? 'all voting members answer' : 'there is nothing to recover yet'],
+      [reason, silent.length > 0 ? `not responding: ${silent.join(', ')}` : message],
+      ['MembersAnswer', formed ? 'all voting members respond' : 'there is nothing to recover yet'],
     ),
     condition(
       'Scaling',
       isLocked ? undefined : changing,
       [reason, `${voters} voting members, ${spec.size} wanted`],
-      ['SizeReached', `nothing is being added or removed, ${spec.size} wanted`],
+      ['SizeReached', `no scaling is in progress, ${spec.size} wanted`],
     ),
     condition(
       'Upgrading',
       target !== undefined,
       ['RollingUpgrade', membership && target ? progress({ ...world, membership }, target) : message],
-      ['NoUpgrade', `no upgrade is under way; all members run ${lowest} or later`],
+      ['NoUpgrade', `no upgrade is in progress; all members run ${lowest} or later`],
     ),
   ];
 }
 
-/** How members come to be as the spec asks for. Where that takes quorum away, it is for a person to decide. */
+/** How pending changes get applied. If that would break quorum, the user decides. */
 function adviceFor({ membership, claims, spec }: World): string {
-  if (!membership) return 'They are changed when the members reach quorum.';
-  if (membership.voters.length >= 3) return 'They are changed one after another.';
-  const why = 'With fewer than three voting members all must always answer, so none is taken away for that.';
-  const grow = `set spec.size to 3, and back to ${spec.size} when this condition holds`;
-  const wait = 'or delete these pods, one after another, and clients wait until each is back';
+  if (!membership) return 'Members are updated once they have quorum.';
+  if (membership.voters.length >= 3) return 'Members are updated one at a time.';
+  const why = 'With fewer than three voting members, any restart breaks quorum, so none is restarted.';
+  const grow = `set spec.size to 3, and back to ${spec.size} when this condition is True`;
+  const wait = 'or delete these pods one at a time, with downtime until each is back';
   return `${why} What you can do: ${[grow, ...(claims.length > 0 ? [wait] : [])].join('; ')}.`;
 }
 

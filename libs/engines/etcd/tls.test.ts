@@ -12,7 +12,7 @@ const names = ['example', '*.example', 'example-client'].flatMap((name) =>
   ['', '.default', '.default.svc', '.default.svc.cluster.local'].map((end) => `${name}${end}`),
 );
 
-/** A certificate that ends in so many days; it was made for 90. */
+/** A 90-day certificate that expires in this many days. */
 const ending = (days: number): CertificateFact => ({
   own: { fromMs: (days - 90) * dayMs, untilMs: days * dayMs },
   authority: { fromMs: 0, untilMs: 3650 * dayMs },
@@ -25,13 +25,13 @@ const found = (certificate: CertificateFact | null, hasAuthority = true): Certif
   hasAuthority,
 });
 
-/** A member that speaks TLS, alone or beside the old way. */
+/** A member with peer TLS, with or without a plaintext listener. */
 const speaking = (isOnly: boolean): MemberTls => ({
   members: { files, isOnly, trusts: 'a' },
   ...(isOnly && { clients: { files, own: files, isChecked: false, trusts: 'a' } }),
 });
 
-/** A cluster of three that is to speak TLS, whose members do so like this. */
+/** A cluster of three with spec.tls, whose members are in these TLS modes. */
 const clusterOf = (tls: (MemberTls | undefined)[], certificates: CertificatesFact, more: WorldSketch = {}) =>
   planFor({
     members: well(1, 2, 3).map((member, index) => {
@@ -48,7 +48,7 @@ const all = (tls: MemberTls | undefined) => [tls, tls, tls];
 const degraded = ({ status }: ReturnType<typeof planFor>) =>
   status?.conditions.find(({ type }) => type === 'Degraded');
 
-test('a new cluster gets its certificate first, and then members that speak nothing but TLS', () => {
+test('a new cluster gets its certificate first, and then TLS-only members', () => {
   const sketch: WorldSketch = { members: [], size: 3, notes: null, services: 'none' };
   assert.deepEqual(stepsOf(clusterOf([], found(null, false), sketch)), ['issueCertificate example-tls']);
   const flags = flagsOf(clusterOf([], found(ending(89)), sketch), 'example-1');
@@ -57,13 +57,13 @@ test('a new cluster gets its certificate first, and then members that speak noth
   assert.match(flags['initial-cluster'] ?? '', /example-3=https:\/\/example-3\.example\.default\.svc:2382/);
 });
 
-test('so does one that begins anew, as after a restore', () => {
+test('so does a cluster that is bootstrapped again, as after a restore', () => {
   const notes = { seeds: 0, lastNumber: 3, formed: false, tls: undefined };
   const plan = clusterOf([], found(ending(89)), { members: [], size: 1, notes, services: 'none' });
   assert.equal(flagsOf(plan, 'example-4')['listen-peer-urls'], 'https://0.0.0.0:2382');
 });
 
-test('before members are listed with TLS, all can speak it, and that is recorded', () => {
+test('peer URLs switch to https only after all members support TLS and that is recorded', () => {
   const certificates = found(ending(89));
   const plain = { notes: { tls: undefined } };
   const { reason } = clusterOf([speaking(false), speaking(false), undefined], certificates, plain);
@@ -89,20 +89,20 @@ test('members that are lost together return as they were, and with a certificate
   assert.match(flagsOf(moving, 'example-1')['listen-peer-urls'] ?? '', /http:.*https:/);
 });
 
-test('a Secret that somebody has deleted is made again, and nothing waits for what applications are told', () => {
+test('a deleted Secret is recreated, and nothing waits for the binding Secret', () => {
   const plan = clusterOf(all(speaking(true)), found(null), {
     facts: () => ({ binding: { ok: true, value: { state: 'outdated' } } }),
   });
   assert.deepEqual(stepsOf(plan), ['issueCertificate example-tls', 'updateMember example-1']);
 });
 
-test('a certificate is renewed when a third of its time is left', () => {
+test('a certificate is renewed when a third of its lifetime is left', () => {
   const renewed = (days: number) => stepsOf(clusterOf(all(speaking(true)), found(ending(days)))).join();
   assert.doesNotMatch(renewed(31), /issueCertificate/);
   assert.match(renewed(29), /issueCertificate example-tls/);
 });
 
-test('what members speak TLS with is renewed also where the spec asks for it no longer', async () => {
+test('a certificate in use is renewed even after TLS is removed from the spec', async () => {
   const { engine, observe, node } = await simulated({ size: 2, tls: {} });
   const [resource] = node.kube.kept(etcdResourceType);
   assert.ok(resource);
@@ -112,18 +112,18 @@ test('what members speak TLS with is renewed also where the spec asks for it no 
   assert.equal(stepsOf(plan)[0], 'issueCertificate example-tls');
 });
 
-test('where members trust an authority whose key is lost, no other is made, and two weeks before the end it is told', () => {
+test('a trusted CA whose key is lost is not replaced, and the expiry is reported two weeks ahead', () => {
   const lost = (days: number) => clusterOf(all(speaking(true)), found(ending(days), false));
   assert.doesNotMatch(stepsOf(lost(13)).join(), /issueCertificate/);
   assert.equal(degraded(lost(15))?.status, 'False');
   assert.equal(degraded(lost(13))?.reason, 'CertificateExpiring');
   assert.match(
     degraded(lost(13))?.message ?? '',
-    /example-tls: its certificate ends on 1970-01-14.*example-ca/,
+    /example-tls: its certificate expires on 1970-01-14.*example-ca/,
   );
 });
 
-test('certificates are made or given, and those for clients are given with one for Quorate', () => {
+test('certificates are either issued or provided, and serverSecret needs operatorSecret', () => {
   const problem = (spec: object) => etcdSpec.safeParse({ size: 3, ...spec }).error?.issues[0]?.message;
   const given = { static: { member: { peerSecret: 'peer' } } };
   assert.equal(problem({ TLS: given }), undefined);

@@ -12,12 +12,12 @@ import type { EtcdSpec } from './resource.ts';
 import type { World } from './world.ts';
 
 /**
- * How members of etcd come to speak TLS, and cease to, while they serve. Each is listed under an address that says how others
- * speak to it. So first all of them are made to speak either way, then their addresses change, which restarts nobody, and only
- * then they cease to speak the old way. Clients come with TLS from then on, member by member.
+ * Enables and disables TLS online. A member's peer URL determines how peers connect to it. So all members first get
+ * both listeners, then the peer URLs change without a restart, and only then is the old listener dropped. Client TLS is
+ * enabled in that last rolling update.
  *
- * What follows holds at any moment, whoever is lost: a member that speaks no TLS is never beside one that is listed with it,
- * and one that speaks nothing else never beside one that may be listed without.
+ * Invariant, whichever members are lost: a member without TLS never coexists with an https peer URL, and a TLS-only
+ * member never coexists with a possible http one.
  */
 
 interface Asked {
@@ -49,7 +49,7 @@ export function tlsAsked({ tls, TLS }: Pick<EtcdSpec, 'tls' | 'TLS'>, cluster: s
   };
 }
 
-/** All of them, and those that members have, each once. */
+/** The certificates in the spec and those in use, without duplicates. */
 export function filesOf(spec: EtcdSpec, cluster: string, pods: PodFact[]): CertificateFiles[] {
   const { members, clients } = tlsAsked(spec, cluster);
   const asked = [members, clients?.files, clients?.own].flatMap((files) => files ?? []);
@@ -68,19 +68,19 @@ const hasFiles =
 export const isTlsUrl = (url: string): boolean => url.startsWith('https:');
 
 /**
- * The certificate with which members are to be listed; `undefined`: they are to be listed without TLS. From one certificate to
- * another of somebody else's the way leads through that, for nobody trusts both.
+ * The target peer certificate, or `undefined` for plaintext. A switch between certificates from different sources goes
+ * through plaintext, because no member trusts both.
  */
 function membersGoal(world: World): CertificateFiles | undefined {
   const { spec, cluster, notes, pods } = world;
   const { members } = tlsAsked(spec, cluster.name);
   if (!members || (notes?.tls && !isSame(notes.tls, members))) return undefined;
-  // One that is lost takes nobody back; but without one, nobody can begin.
+  // A missing certificate does not reverse a migration, but keeps one from starting.
   const isUsed = notes?.tls !== undefined || pods.some(hasFiles(members));
   return isUsed || certificateIn(world, members) ? members : undefined;
 }
 
-/** How the members that are made now speak TLS. */
+/** The TLS settings for pods created now. */
 function tlsOf(world: World): MemberTls | undefined {
   const { spec, cluster, notes, pods, membership } = world;
   const trustsOf = (files: CertificateFiles, before: (tls: MemberTls) => string | undefined): string =>
@@ -103,7 +103,7 @@ function tlsOf(world: World): MemberTls | undefined {
   const { clients: asked } = tlsAsked(spec, cluster.name);
   const isUsed = pods.some(({ tls }) => asked && isSame(tls?.clients?.files, asked.files));
   const isThere = asked && (isUsed || [asked.files, asked.own].every((each) => certificateIn(world, each)));
-  // With the last restart for the sake of members, so that it takes none of its own.
+  // Client TLS shares the last restart of the peer migration.
   const isTheirTurn = members ? isOnly : goal === undefined;
   const clients = asked &&
     isThere &&
@@ -116,18 +116,18 @@ function tlsOf(world: World): MemberTls | undefined {
   return members || clients ? { ...(members && { members }), ...(clients && { clients }) } : undefined;
 }
 
-/** The world, whose members are made to speak TLS as far as they may by now. */
+/** Sets the template to the furthest TLS mode that is safe now. */
 export function withTls(world: World): World {
   const { spec, template } = world;
   const domain = spec.pod?.ClusterDomain?.replace(/^\.|\.$/g, '') || 'cluster.local';
-  // What members have is renewed also where the spec asks for it no longer, and none may restart yet.
+  // A certificate in use is renewed even if the spec has dropped it and no member can restart yet.
   const issuesFor = spec.tls || hasOwnCertificate(world) ? { domain } : undefined;
   const tls = tlsOf(world);
   const settings = { ...template.settings, [spec.TLS && !spec.tls ? 'spec.TLS' : 'spec.tls']: tls };
   return { ...world, template: { ...template, tls, issuesFor, settings } };
 }
 
-/** Whether members are to be listed with TLS by now, or without it again; `undefined` while it is not time for either. */
+/** The certificate if the peer URLs should switch to https now, `false` for http, and `undefined` for neither. */
 export function listedWithTls(world: World): CertificateFiles | false | undefined {
   const { pods, notes } = world;
   const goal = membersGoal(world);

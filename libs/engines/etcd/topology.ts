@@ -7,13 +7,13 @@ import type { EtcdMember } from './client/messages.ts';
 import { type EtcdFacts, isDataGone, type MemberFact } from './facts.ts';
 import { clientPort, nameFromPeerUrls } from './names.ts';
 
-/** The facts put together: etcd's list of members, each with its pod, its claim and what it answered. */
+/** etcd's member list, joined with each member's pod, PVC and status. */
 
 export interface Member {
   id: string;
-  /** The name its peer URL gives it, which is also that of its pod and claim. */
+  /** From the peer URL. Also the name of the pod and PVC. */
   name: string;
-  /** `undefined` for a member that somebody added under a name that is none of ours. */
+  /** `undefined` for a member added manually under a foreign name. */
   number: number | undefined;
   peerUrl: string;
   /** It has run and published its client URL. */
@@ -22,19 +22,18 @@ export interface Member {
   isLeader: boolean;
   pod: PodFact | undefined;
   claim: ClaimFact | undefined;
-  /** Its process answers, and it is the member that etcd lists. */
+  /** The process responds with the listed member ID. */
   answering: boolean;
-  /** Answering and not about to end, and for a voter: reaches quorum. */
+  /** Responds, is not about to stop, and has quorum if it is a voter. */
   healthy: boolean;
-  /** Its image was changed, and the container of before still runs, as far as Kubernetes has told: it ends at any moment. */
+  /** The image has changed, but Kubernetes still reports the old container, which may stop at any moment. */
   changing: boolean;
-  /** The version that it says it runs; `undefined` while it does not answer. */
+  /** The reported version. `undefined` while the member does not respond. */
   runs: string | undefined;
-  /** The version that its pod was made for or last changed to; `undefined` where no pod says so. */
+  /** The version that the pod is set to, if known. */
   assigned: string | undefined;
 }
 
-/** A member that has a pod. */
 export type PodMember = Member & { pod: PodFact };
 
 export interface Membership {
@@ -45,16 +44,15 @@ export interface Membership {
   healthy: Member[];
   /** `host:port` of the healthy voters, the leader first. */
   endpoints: string[];
-  /** The lowest version that a member says it runs, e.g. "3.4.23". */
+  /** The lowest reported version, e.g. "3.4.23". */
   version: string;
 }
 
-/** A majority of `voters`: the least number that must agree. */
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
 /**
- * The membership that a quorum vouches for, or `undefined` when no member proved that it reaches one, or when
- * those who did do not agree. Only pods of `uid` count.
+ * The membership confirmed by a quorum. `undefined` if no member has quorum, or those that do disagree. Only pods owned
+ * by `uid` count.
  */
 export function membershipOf(facts: EtcdFacts, uid: string): Membership | undefined {
   const vouching = vouchingMembers(facts, uid);
@@ -64,15 +62,15 @@ export function membershipOf(facts: EtcdFacts, uid: string): Membership | undefi
   return assemble(facts, uid, source.members.value, source.status.value.leaderId);
 }
 
-/** Those that proved that they reach a quorum, and told who its members are. */
+/** The members that proved quorum and returned a member list. */
 const vouchingMembers = (facts: EtcdFacts, uid: string): MemberFact[] =>
   ownedPods(facts, uid)
     .map((pod) => facts.members[pod.name])
     .filter((fact): fact is MemberFact => fact?.quorum.ok === true && fact.members.ok);
 
 /**
- * Whether members that each reach a quorum list different members. For a moment that is a change just made by
- * somebody else; if it lasts, there are two clusters, as after a restore by hand, and none may be picked.
+ * Whether members with quorum report different member lists. Briefly, that is an external change in flight. If it
+ * persists there are two clusters, as after a manual restore, and Quorate must not pick one.
  */
 export function membersDisagree(facts: EtcdFacts, uid: string): boolean {
   const lists = vouchingMembers(facts, uid).map(({ members }) =>
@@ -85,8 +83,8 @@ export function membersDisagree(facts: EtcdFacts, uid: string): boolean {
 }
 
 /**
- * The members as those who answer remember them. Without quorum this may be out of date, so it is good enough to
- * say what is missing, never to change anything; where they differ, the list that misses most counts.
+ * The member list from any responding member. Without quorum it may be stale: use it to report what is missing, never
+ * to change the membership. If lists differ, the one furthest from quorum wins.
  */
 export function rememberedMembers(facts: EtcdFacts, uid: string): Member[] | undefined {
   const lists = ownedPods(facts, uid).flatMap((pod) => {
@@ -96,7 +94,7 @@ export function rememberedMembers(facts: EtcdFacts, uid: string): Member[] | und
   return lists.sort((a, b) => shortfall(b) - shortfall(a))[0]?.members;
 }
 
-/** How many more voters must answer for a quorum. */
+/** How many more voters must respond for a quorum. */
 const shortfall = ({ voters }: Membership): number =>
   quorumOf(voters.length) - voters.filter((voter) => voter.answering).length;
 
@@ -105,7 +103,7 @@ const ownedPods = (facts: EtcdFacts, uid: string): PodFact[] => owned(facts.pods
 const isLeader = (fact: MemberFact): boolean =>
   fact.status.ok && fact.status.value.leaderId === fact.status.value.memberId;
 
-/** `leaderId`: as one who reaches quorum knows it, for the leader itself may not answer us. */
+/** `leaderId` comes from any member with quorum, because the leader itself may be unreachable. */
 function assemble(
   facts: EtcdFacts,
   uid: string,
@@ -132,7 +130,7 @@ function assemble(
       pod,
       claim: claims.find((claim) => claim.name === name),
       answering,
-      // One whose pod is being deleted answers until the kubelet has heard of that.
+      // A terminating pod still responds until the kubelet acts.
       healthy: answering && !changing && !pod?.deleting && (member.isLearner || fact.quorum.ok),
       changing,
       runs,
@@ -154,11 +152,10 @@ function assemble(
   };
 }
 
-/** Where the member's process listens at present. */
 export const endpointOf = (member: Member): string | undefined =>
   member.pod?.ip ? addressOf(member.pod.ip, clientPort) : undefined;
 
-/** Its data is still there: it runs, or its claim keeps the data for its return. */
+/** The member is running, or its PVC has the data. */
 export function hasData({ pod, claim, answering, started }: Member): boolean {
   if (pod === undefined) return isKept(claim);
   if (answering) return true;

@@ -10,20 +10,19 @@ import type { Blocked } from '../../reconciler/contract.ts';
 import { versions } from '../versions.ts';
 import type { Member, Membership } from './topology.ts';
 
-/** In these, members may come to differ after a crash, and nobody notices (etcd blog, 2022, "Data inconsistency"). */
+/** In these versions, a crash can cause silent data inconsistency (etcd blog, 2022, "Data inconsistency"). */
 const isUnsafe = (version: string): boolean =>
   compareVersions(version, '3.5.0') >= 0 && compareVersions(version, '3.5.3') < 0;
 
 /**
- * Which version a cluster may be brought to. etcd's cluster version is the lowest minor version of all its members,
- * rises by itself when the last member has been upgraded, and never falls; a member that is older than it refuses to
- * start. So within a minor version everything goes, one minor version forward at a time, and back only while a member
- * has not been upgraded (etcd documentation, "Upgrade etcd from 3.4 to 3.5": upgrade checklists, mixed versions,
- * downgrade; https://etcd.io/docs/v3.5/upgrades/upgrade_3_5/).
+ * The cluster version is the lowest minor version of all members. It rises after the last member is upgraded and never
+ * falls, and an older member refuses to start. So patch versions can change freely, minor upgrades go one at a time,
+ * and a rollback is possible only while one member is not upgraded (etcd documentation, "Upgrade etcd from 3.4 to 3.5",
+ * https://etcd.io/docs/v3.5/upgrades/upgrade_3_5/).
  */
 export function refusalOf(membership: Membership, wanted: string): Blocked | undefined {
   const oldest = lowestVersion(membership.voters.flatMap((voter) => versionsOf(voter)));
-  // What the cluster's version may be at most: that of the member which is the oldest, if each is as new as can be.
+  // An upper bound of the cluster version.
   const reached = lowestVersion(membership.voters.flatMap((voter) => newestOf(voter) ?? []));
   if (oldest === undefined || reached === undefined) return undefined;
   if (partsOf(wanted).major !== partsOf(oldest).major) return refusal.otherMajor(wanted, oldest);
@@ -37,8 +36,8 @@ export function refusalOf(membership: Membership, wanted: string): Blocked | und
 }
 
 /**
- * What a member may be: what it says. One that does not answer is what it was last changed to, and one that is about
- * to restart is both.
+ * The versions that a member may run: the reported one, the assigned one if it does not respond, or both if a restart
+ * is pending.
  */
 function versionsOf({ runs, assigned, changing }: Member): string[] {
   if (runs === undefined) return assigned === undefined ? [] : [assigned];
@@ -49,33 +48,33 @@ const newestOf = (member: Member): string | undefined => versionsOf(member).toSo
 
 const refusal = {
   otherMajor: (wanted: string, present: string): Blocked => ({
-    rule: 'a running etcd is only changed within its major version',
+    rule: 'a running etcd cannot change its major version',
     evidence: `members run ${present}, and ${wanted} is another major version`,
-    action: `set spec.version to a version of ${partsOf(present).major}`,
+    action: `set spec.version to a ${partsOf(present).major}.x version`,
   }),
   back: (wanted: string, present: string): Blocked => ({
-    rule: 'etcd never goes back across a minor version once all its members have been upgraded',
-    evidence: `all members run ${minorOf(present)} or later, and so the cluster itself, and ${wanted} would refuse to start in it`,
-    action: `set spec.version to ${present}; for an older one restore a snapshot of then into a new cluster`,
+    rule: 'etcd is never downgraded across a minor version once all members are upgraded',
+    evidence: `all members and the cluster version are at ${minorOf(present)} or later, so ${wanted} would refuse to start`,
+    action: `set spec.version to ${present}; to downgrade, restore a pre-upgrade snapshot into a new cluster`,
   }),
   unprepared: (wanted: string, present: string, least: string): Blocked => ({
     rule: `etcd is upgraded to ${minorOf(wanted)} from ${least} or later`,
     evidence: `members run ${present}, and etcd does not support a rolling upgrade from that to ${wanted}`,
-    action: `set spec.version to ${least} first, or a later ${minorOf(least)}, and go on when that is reached`,
+    action: `set spec.version to ${least} first, or a later ${minorOf(least)}, and continue when that upgrade is complete`,
   }),
   unsafe: (wanted: string, present: string): Blocked => ({
-    rule: 'no etcd is brought to a version that is known to lose data',
-    evidence: `members run ${present}, and with ${wanted} they may come to differ after a crash, unnoticed`,
+    rule: 'etcd is never updated to a version that is known to lose data',
+    evidence: `members run ${present}, and on ${wanted} a crash can cause silent data inconsistency`,
     action: 'set spec.version to 3.5.3 or later',
   }),
   skip: (wanted: string, present: string): Blocked => ({
     rule: 'etcd is upgraded one minor version at a time',
     evidence: `members run ${present}, and ${wanted} is more than one minor version ahead`,
-    action: `set spec.version to a version of ${partsOf(present).major}.${partsOf(present).minor + 1} first, and go on when that is reached`,
+    action: `set spec.version to a release of ${partsOf(present).major}.${partsOf(present).minor + 1} first, and continue when that upgrade is complete`,
   }),
 };
 
-/** From this version on, the image has an `etcdutl` that lets a restored member go on with a higher revision. */
+/** The first version whose image has an `etcdutl` with `--bump-revision`. */
 export const bumpsSince = '3.5.16';
 
 export const bumpsRevision = (version: string): boolean =>

@@ -5,11 +5,10 @@ import type { Notes } from './state.ts';
 import type { Membership } from './topology.ts';
 
 export interface World extends AnyWorld<EtcdSpec, MemberFact, Notes> {
-  /** As a quorum vouches for it; `undefined` without one. */
+  /** Confirmed by a quorum. `undefined` without one. */
   membership: Membership | undefined;
 }
 
-/** A world whose membership a quorum vouches for. */
 export interface QuorateWorld extends World {
   membership: Membership;
 }

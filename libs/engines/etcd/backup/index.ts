@@ -9,21 +9,20 @@ import { checkSnapshot, snapshotOf } from '../client/snapshot.ts';
 import { clientPort, dataIn, restoredIn, snapshotName } from '../names.ts';
 import { bumpsRevision, bumpsSince } from '../version-rules.ts';
 
-/** How long a member may take to say how it is, in milliseconds. */
 const answerTimeoutMs = 5000;
 
-/** Members that Quorate did not start may have another. */
+/** Members that Quorate did not start may use another port. */
 const port = /:\d+$/;
 const endpointAt = (host: string): string => (port.test(host) ? host : `${host}:${clientPort}`);
 
-/** etcd's own snapshots: one file, from a follower that has all that was confirmed. */
+/** Takes an etcd snapshot, preferably from a follower, that contains every committed write. */
 export const copying: Copying = {
   smallest: { size: 1 },
   isUnpacked: true,
   warning: ({ version = bumpsSince }: { version?: string }) =>
     bumpsRevision(version)
       ? undefined
-      : `etcd ${version} goes back to the revision of the backup, and watches that resume miss events: restart all clients, or use ${bumpsSince} or later`,
+      : `etcd ${version} reverts to the backup's revision, so resumed watches miss events: restart all clients, or use ${bumpsSince} or later`,
   async copy(hosts, { tls, signal }) {
     const tlsTo = (host: string) => tls && { ...tls, name: host.replace(port, '') };
     const asked = await Promise.allSettled(hosts.map((host) => candidateAt(host, tlsTo(host), signal)));
@@ -39,7 +38,7 @@ export const copying: Copying = {
     const own = tls && { ...tls, name: host.replace(port, '') };
     return copyAt(await candidateAt(host, own, signal, false), own, signal, false);
   },
-  // etcd makes no data where there is some.
+  // A snapshot restore refuses an existing data directory.
   beginAgain: (folder) => rm(restoredIn(folder), { recursive: true, force: true }),
   async settle(folder) {
     const [data, restored] = [dataIn(folder), restoredIn(folder)];
@@ -61,7 +60,7 @@ function copyAt(
   let counted: Promise<number> | undefined;
   const counting = (keys: Promise<number>) => {
     counted = keys;
-    // Whoever asks for it hears of a failure.
+    // The caller of `counts` gets the error.
     keys.catch(() => undefined);
   };
   const open = () => snapshotOf(endpointAt(host), { tls, signal, needsQuorum, counting });
@@ -74,7 +73,7 @@ function copyAt(
   };
 }
 
-/** A member that reaches a quorum has by then applied all that was confirmed before. Rejects where it does not, and needs to. */
+/** After a linearizable read, the member has applied every earlier commit. Rejects if that read is needed and fails. */
 async function candidateAt(
   host: string,
   tls: ClientTls | undefined,

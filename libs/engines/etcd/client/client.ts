@@ -20,86 +20,77 @@ import {
 export type { EtcdAlarm, EtcdKeyValue, EtcdMember, EtcdStatus } from './messages.ts';
 
 /**
- * One etcd member, asked over gRPC. Every call ends within the client's timeout; it throws a `QuorateError` of
- * the catalogue (`ETCD_…`), or the signal's reason where the signal was aborted. What is said of etcd below was
- * seen with 3.4.23 and 3.5.16.
+ * A gRPC client for one member. Every call ends within the timeout, and throws an `ETCD_…` `QuorateError` or the
+ * signal's abort reason. The behaviour below was observed with 3.4.23 and 3.5.16.
  *
- * A learner answers nothing but `status` (ETCD_REFUSED, "rpc not supported for learner"). A member without a
- * leader answers `status` and `members`; all else is ETCD_NO_LEADER at once, or ETCD_TIMEOUT while
- * it has not yet noticed. A member started while there is no quorum accepts connections but answers nothing:
- * ETCD_UNREACHABLE, as for a frozen one.
+ * A learner serves only `status` (otherwise ETCD_REFUSED, "rpc not supported for learner"). A member without a leader
+ * serves `status` and `members`. Other calls fail with ETCD_NO_LEADER, or ETCD_TIMEOUT until it notices. A member
+ * started without quorum accepts connections but never responds: ETCD_UNREACHABLE, like a frozen one.
  *
- * **addMember, promoteMember and removeMember that fail with ETCD_TIMEOUT or ETCD_UNREACHABLE, or were aborted,
- * may have been carried out, or may be as soon as there is a quorum: read the members again.**
+ * **After ETCD_TIMEOUT, ETCD_UNREACHABLE or an abort, addMember, promoteMember and removeMember may have been applied,
+ * or may be once there is quorum. List the members again.**
  *
- * etcd refuses a change that it takes to endanger quorum (ETCD_UNHEALTHY_CLUSTER), but that is no safeguard to
- * lean on: it counts connections, and those of a frozen member last for seconds. With one of three members
- * frozen it added a voter, and quorum was gone.
+ * Do not rely on etcd's own quorum check (ETCD_UNHEALTHY_CLUSTER). It counts connections, which outlive a frozen member
+ * by seconds. With one of three members frozen, it added a voter and lost quorum.
  */
 export interface EtcdClient {
-  /** Of this member's own state: needs no quorum, and may lag behind. */
+  /** Local state: needs no quorum, and may be stale. */
   status(): Promise<EtcdStatus>;
-  /**
-   * Sorted by id, as this member has applied them, which may lag and needs no quorum. After `readLinearizable`
-   * on the same member the list is at least as new as that read.
-   */
+  /** Sorted by ID. Needs no quorum and may be stale, but is at least as new as an earlier `readLinearizable`. */
   members(): Promise<EtcdMember[]>;
-  /** Proves that this member reaches a quorum, by reading a key that need not exist. */
+  /** Proves that this member has quorum. The key that it reads need not exist. */
   readLinearizable(): Promise<void>;
   /**
-   * Adds a member that is not started yet; `members` includes it. Before 3.4 there are no learners and
-   * `learner` is ignored: the answer tells what was added. For 5 s after any voter was connected anew, which
-   * includes a learner just promoted, etcd refuses with ETCD_UNHEALTHY_CLUSTER; also a second learner
-   * (ETCD_TOO_MANY_LEARNERS).
+   * Adds an unstarted member, which `members` includes. Before 3.4, `learner` is ignored, so check the result. Fails
+   * with ETCD_UNHEALTHY_CLUSTER for 5 s after any voter connects, including a just promoted learner. A second learner
+   * fails with ETCD_TOO_MANY_LEARNERS.
    */
   addMember(
     peerUrls: string[],
     options: { learner: boolean },
   ): Promise<{ member: EtcdMember; members: EtcdMember[] }>;
-  /** ETCD_LEARNER_NOT_READY until it has caught up; ETCD_REFUSED where it is a voter already. */
+  /** ETCD_LEARNER_NOT_READY until it has caught up. ETCD_REFUSED if it is already a voter. */
   promoteMember(id: string): Promise<void>;
   /**
-   * ETCD_MEMBER_NOT_FOUND where it is gone already. The removed process ends at once and never starts again
-   * with its data. etcd removes even the leader; then the answer may be lost with it and the others need an
-   * election: move the leadership first.
+   * ETCD_MEMBER_NOT_FOUND if already removed. The removed process exits and cannot restart on its data. Transfer
+   * leadership first: removing the leader forces an election, and the response may be lost.
    */
   removeMember(id: string): Promise<void>;
-  /** Lists a member under other peer URLs. It must listen there already; nobody restarts. */
+  /** Changes the peer URLs without a restart. The member must already listen on them. */
   updateMember(id: string, peerUrls: string[]): Promise<void>;
   /**
-   * Hands leadership to `targetId` and waits until it has it. Only the leader can (ETCD_NOT_LEADER), and not
-   * to a learner or to a stranger (ETCD_REFUSED, "bad leader transferee"); to itself it does nothing.
+   * Transfers leadership and waits for completion. Must be sent to the leader (ETCD_NOT_LEADER). A learner or unknown
+   * target is ETCD_REFUSED ("bad leader transferee"). A transfer to the leader itself is a no-op.
    */
   moveLeader(targetId: string): Promise<void>;
   /**
-   * Writes the database file anew, without what is free in it. Until that is done the member answers nothing but `members`: 5 s
-   * for 250 MB of data. It goes on when nobody waits for the answer any more (ETCD_TIMEOUT), and leads on where it does.
+   * Blocks every call to this member except `members`, for about 5 s per 250 MB. It continues after ETCD_TIMEOUT, and a
+   * leader stays leader.
    */
   defragment(): Promise<void>;
-  /** Raises the alarm that the database of this member is full, or takes it back. If it still is, the next write raises it again. */
+  /** Raises or disarms a member's NOSPACE alarm. If the database is still full, the next write raises it again. */
   setNoSpace(memberId: string, isRaised: boolean): Promise<void>;
   put(key: string, value: string): Promise<void>;
-  /** Takes away one key, if it is there. */
   delete(key: string): Promise<void>;
-  /** Linearizable; `undefined` where there is no such key. */
+  /** Linearizable. */
   get(key: string): Promise<string | undefined>;
-  /** All keys that begin with `prefix` (not empty), linearizable, of one revision, sorted by key. */
+  /** A linearizable read of a non-empty prefix at one revision, sorted by key. */
   range(prefix: string): Promise<EtcdKeyValue[]>;
-  /** Frees the connection. Calls in flight still end as they would; a later one is a mistake and throws. */
+  /** Calls in flight still complete. Later calls throw. */
   close(): void;
 }
 
-/** How members are reached: by gRPC, or in simulated worlds. */
+/** Implemented by gRPC and by the simulator. */
 export type Connect = typeof connectEtcd;
 
 limitConnecting();
 
 const channelOptions: ChannelOptions = {
-  // A client's connection is its own: with the shared pool a new client would inherit the old one's back-off.
+  // With the shared pool, a new client would inherit the old one's backoff.
   'grpc.use_local_subchannel_pool': 1,
   'grpc.initial_reconnect_backoff_ms': 100,
   'grpc.max_reconnect_backoff_ms': 1000,
-  // Members are reached directly, and a call goes out once: a repeated membership change is another change.
+  // No proxy, and no retries: membership changes are not idempotent.
   'grpc.enable_http_proxy': 0,
   'grpc.enable_retries': 0,
   'grpc.service_config_disable_resolution': 1,
@@ -107,17 +98,17 @@ const channelOptions: ChannelOptions = {
   'grpc.max_receive_message_length': 64 * 1024 * 1024,
 };
 
-/** Makes a member without a leader refuse at once instead of letting the call wait for its deadline. */
+/** Makes a member without a leader fail fast instead of waiting for the deadline. */
 const requireLeader = { hasleader: 'true' };
 
-/** How a client speaks TLS to a member. All texts are PEM. */
+/** Certificates and keys are PEM. */
 export interface ClientTls {
-  /** Who must have issued the member's certificate. */
+  /** The CA of the member's certificate. */
   authority: string;
-  /** With which the client comes, for members that ask for it. Empty if it has none. */
+  /** The client certificate, or empty. */
   certificate: string;
   key: string;
-  /** The name that the member's certificate must have, since it is reached by its address. */
+  /** The expected server name, because members are dialled by IP. */
   name: string;
 }
 
@@ -132,14 +123,10 @@ function credentialsFor(tls: ClientTls | undefined): [ChannelCredentials, Channe
   ];
 }
 
-/** The connection to the member at `host:port`, without TLS unless told how. */
 export const openClient = (endpoint: string, tls?: ClientTls): Client =>
   new (grpc().Client)(endpoint, ...credentialsFor(tls));
 
-/**
- * A client of the member at `endpoint` (`host:port`), without TLS unless told how. It connects with the first call, so it never
- * throws; close it, or its connection keeps the process alive.
- */
+/** Connects to `host:port` lazily, so it never throws. An unclosed client keeps the process alive. */
 export function connectEtcd(
   endpoint: string,
   options: { timeoutMs?: number; signal?: AbortSignal; tls?: ClientTls | undefined } = {},

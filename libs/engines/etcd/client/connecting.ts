@@ -1,13 +1,12 @@
 import { subscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
 
-/** The longest that an attempt to connect may take, in milliseconds. Whoever is there answers long before. */
+/** A live peer accepts long before this. */
 export const connectingLimitMs = 5000;
 
 /**
- * Ends every attempt to connect that takes longer, in this whole process. gRPC does not, not even when its client is closed:
- * Linux would go on for two minutes. A member on a lost node is asked anew each second, so that there would be a hundred
- * sockets for each of them.
+ * Sets a process-wide connect timeout. gRPC has none, even after `close`, and Linux keeps trying for two minutes. A
+ * member on a lost node is polled every second, which would leave a hundred sockets per member.
  */
 export function limitConnecting(): void {
   subscribe('net.client.socket', (message) => {
@@ -16,7 +15,7 @@ export function limitConnecting(): void {
       if (socket.connecting) socket.destroy(new Error(`no connection within ${connectingLimitMs} ms`));
     };
     const timer = setTimeout(end, connectingLimitMs).unref();
-    // It would wake an idle process for nothing.
+    // The timer would needlessly wake an idle process.
     socket.once('connect', () => clearTimeout(timer));
   });
 }

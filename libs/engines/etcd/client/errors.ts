@@ -1,7 +1,6 @@
 import { entry, errorsOf, type QuorateError } from '../../../errors/catalogue.ts';
 import { grpc } from './grpc.ts';
 
-/** The errors of etcd's members. */
 const entries = {
   ETCD_UNREACHABLE: entry(
     true,
@@ -66,7 +65,6 @@ export type EtcdErrorCode = keyof typeof entries;
 const errors = errorsOf(entries);
 export const { is: isEtcdError, make: etcdError } = errors;
 
-/** What gRPC says of a failed call. */
 export interface CallFailure {
   /** A gRPC status code. */
   code: number;
@@ -74,22 +72,22 @@ export interface CallFailure {
 }
 
 /**
- * etcd's own messages (its api/v3rpc/rpctypes/error.go, the same from 3.2 to 3.6), each with what it means to
- * us. The texts are compared whole: one of them is the beginning of another.
+ * From etcd's api/v3rpc/rpctypes/error.go, unchanged from 3.2 to 3.6. Matched exactly, because one message is a prefix
+ * of another.
  */
 const meanings: Record<string, EtcdErrorCode> = {
   'etcdserver: no leader': 'ETCD_NO_LEADER',
   'etcdserver: leader changed': 'ETCD_NO_LEADER',
-  // Said by a leader that is just handing over.
+  // During a leader transfer.
   'raft proposal dropped': 'ETCD_NO_LEADER',
   'etcdserver: request timed out': 'ETCD_TIMEOUT',
   'etcdserver: request timed out, possibly due to previous leader failure': 'ETCD_TIMEOUT',
   'etcdserver: request timed out, possibly due to connection lost': 'ETCD_TIMEOUT',
   'etcdserver: request timed out, waiting for the applied index took too long': 'ETCD_TIMEOUT',
   'etcdserver: request timed out, leader transfer took too long': 'ETCD_TIMEOUT',
-  // Said by a server that noticed our deadline before our own clock did.
+  // The server noticed the deadline before the client did.
   'context deadline exceeded': 'ETCD_TIMEOUT',
-  // Said while starting and while stopping.
+  // During startup and shutdown.
   'etcdserver: not capable': 'ETCD_UNREACHABLE',
   'etcdserver: server stopped': 'ETCD_UNREACHABLE',
   'etcdserver: can only promote a learner member which is in sync with leader': 'ETCD_LEARNER_NOT_READY',
@@ -103,16 +101,13 @@ const meanings: Record<string, EtcdErrorCode> = {
   'etcdserver: user name is empty': 'ETCD_ASKS_FOR_USER',
 };
 
-/**
- * The error of the catalogue for a failed call. `connected`: whether there was a connection when it failed,
- * which tells a member that does not answer from one that cannot be reached.
- */
+/** Maps a failed call to a catalogue error. `connected` distinguishes a timeout from an unreachable member. */
 export function toEtcdError(
   failure: CallFailure,
   call: { name: string; endpoint: string; connected: boolean },
 ): QuorateError {
   const { name, endpoint, connected } = call;
-  // grpc-js ends some messages with the heading of a note that is empty.
+  // grpc-js appends an empty note to some messages.
   const message = failure.details.replace(/\.? Resolution note: $/, '');
   return errors.make(codeOf(failure, connected), `${name} on ${endpoint}: ${message}`, {
     endpoint,

@@ -5,10 +5,10 @@ import type { MemberFact } from '../facts.ts';
 import type { Connect } from './client.ts';
 import { isEtcdError } from './errors.ts';
 
-/** How long one member may take to answer, in milliseconds; a frozen one costs a pass this much. */
+/** A frozen member delays a reconcile by this much. */
 const answerTimeoutMs = 1500;
 
-/** What the member at `host:port` says, as a fact. Rejects only where `signal` was aborted before. */
+/** Queries the member at `host:port`. Rejects only if `signal` is already aborted. */
 export const askMember =
   (connect: Connect) =>
   async (endpoint: string, signal: AbortSignal): Promise<MemberFact> => {
@@ -39,13 +39,13 @@ export const askMember =
         try {
           await client.readLinearizable();
         } catch (error) {
-          // It asks who reads when a quorum has agreed on what there is to read.
+          // etcd checks authentication after the quorum read, so this error proves quorum too.
           if (!isEtcdError(error, 'ETCD_ASKS_FOR_USER')) throw error;
           refused.asksForUser = true;
         }
         return true as const;
       });
-      // After the read, so that the list is at least as new as what a quorum had agreed on by then.
+      // After the read, so that the list includes every change committed by then.
       const members = await answer(async () =>
         (await client.members()).sort((a, b) => (a.id < b.id ? -1 : 1)),
       );

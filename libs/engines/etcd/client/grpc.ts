@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type * as Grpc from '@grpc/grpc-js';
 import type * as Loader from '@grpc/proto-loader';
 
-/** gRPC is loaded with the first member that is asked: it takes 7 MiB of a process that may never see an etcd. */
+/** Loaded on first use: gRPC takes 7 MiB, and the process may never see an etcd. */
 
 const load = createRequire(import.meta.url);
 let library: typeof Grpc | undefined;

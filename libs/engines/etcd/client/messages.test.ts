@@ -9,7 +9,7 @@ test('a member id is printed as etcdctl prints it: hexadecimal, lower case, not 
   assert.equal(toHexId('0'), '0');
 });
 
-test('every id of 64 bits survives the way there and back', () => {
+test('every 64-bit ID survives a round trip', () => {
   fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), (id) => {
       assert.equal(fromHexId(toHexId(String(id))), String(id));
@@ -17,13 +17,13 @@ test('every id of 64 bits survives the way there and back', () => {
   );
 });
 
-test('what is no id is refused, not sent as another one', () => {
+test('an invalid ID is rejected, not sent as another ID', () => {
   for (const text of ['', 'x1', '0x1', 'A1', '-1', '1ffffffffffffffff']) {
     assert.throws(() => fromHexId(text), RangeError, text);
   }
 });
 
-test('members are sorted by id, whatever the order of the answer', () => {
+test('members are sorted by ID regardless of the response order', () => {
   const member = (id: string) => ({ id, name: '', peerUrls: ['b', 'a'], clientUrls: [], isLearner: false });
   const members = toMembers([member('300'), member('2'), member('16')]);
   assert.deepEqual(
@@ -33,7 +33,7 @@ test('members are sorted by id, whatever the order of the answer', () => {
   assert.deepEqual(members[0]?.peerUrls, ['a', 'b']);
 });
 
-test('counters of raft keep every digit, and of its errors alarms are told', () => {
+test('Raft counters keep every digit, and alarms are extracted from the errors', () => {
   const status = toStatus({
     header: { clusterId: '255', memberId: '16', revision: '7' },
     version: '3.4.23',

@@ -1,40 +1,39 @@
-/** A member as etcd's membership lists it. */
 export interface EtcdMember {
   /** Lower-case hexadecimal, as etcdctl prints it. */
   id: string;
-  /** Empty where the member was added but has never been started. */
+  /** Empty if the member has never started. */
   name: string;
   peerUrls: string[];
-  /** Empty where the member has never been started. */
+  /** Empty if the member has never started. */
   clientUrls: string[];
   isLearner: boolean;
 }
 
-/** What one member says of itself, from its own state alone: it says so without a quorum, too. */
+/** A member's local state, available without quorum. */
 export interface EtcdStatus {
   memberId: string;
   clusterId: string;
-  /** Of the last write that it has applied, in decimal. */
+  /** The last applied revision, in decimal. */
   revision: string;
   version: string;
   /** The leader as this member sees it; `'0'` when it sees none. */
   leaderId: string;
-  /** Decimal, as all of raft's counters: they may exceed what a JavaScript number can hold. */
+  /** Raft counters are decimal strings, because they can exceed a JavaScript number. */
   raftTerm: string;
   raftIndex: string;
-  /** `'0'` before etcd 3.4, which does not tell. */
+  /** `'0'` before etcd 3.4. */
   raftAppliedIndex: string;
-  /** Of its database file. It never shrinks by itself. */
+  /** The file size, which never shrinks without defragmentation. */
   dbSizeBytes: number;
-  /** How much of that has data; `0` before etcd 3.4, which does not tell. */
+  /** `0` before etcd 3.4. */
   dbSizeInUseBytes: number;
   isLearner: boolean;
-  /** Those of all members; always empty before etcd 3.4, which does not tell. */
+  /** The alarms of all members. Empty before etcd 3.4. */
   alarms: EtcdAlarm[];
 }
 
 export interface EtcdAlarm {
-  /** `'0'` where etcd cannot tell whose data is wrong. */
+  /** `'0'` if etcd cannot identify the corrupt member. */
   memberId: string;
   /** `NOSPACE` or `CORRUPT`. */
   kind: string;
@@ -80,7 +79,7 @@ export function toHexId(decimal: string): string {
 
 /** The inverse of `toHexId`. */
 export function fromHexId(hex: string): string {
-  if (!/^[0-9a-f]{1,16}$/.test(hex)) throw new RangeError(`not a member id of etcd: ${JSON.stringify(hex)}`);
+  if (!/^[0-9a-f]{1,16}$/.test(hex)) throw new RangeError(`not an etcd member ID: ${JSON.stringify(hex)}`);
   return BigInt(`0x${hex}`).toString();
 }
 
@@ -94,7 +93,7 @@ export function toMember(message: MemberMessage): EtcdMember {
   };
 }
 
-/** Sorted by id, so that nothing depends on the order in which a member happens to answer. */
+/** Sorted by ID, so that nothing depends on the response order. */
 export function toMembers(messages: MemberMessage[]): EtcdMember[] {
   return messages.map(toMember).toSorted((a, b) => (a.id < b.id ? -1 : 1));
 }
@@ -116,7 +115,7 @@ export function toStatus(message: StatusMessage): EtcdStatus {
   };
 }
 
-/** etcd tells alarms in words, among other errors. */
+/** etcd reports alarms as text, among other errors. */
 function toAlarm(error: string): EtcdAlarm[] {
   const [, memberId = '0', kind] = /^(?:memberID:(\d+) )?alarm:(\w+)/.exec(error) ?? [];
   return kind === undefined ? [] : [{ memberId: toHexId(memberId), kind }];

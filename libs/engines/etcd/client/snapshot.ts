@@ -6,38 +6,37 @@ import { type ClientTls, openClient } from './client.ts';
 import { etcdError, toEtcdError } from './errors.ts';
 import { methodOf } from './grpc.ts';
 
-/** How long a member may take to count, or to hear from the others, in milliseconds. */
+/** Covers counting keys and the quorum read. */
 const countTimeoutMs = 5000;
 
-/** What one transaction can add, as long as nobody sets `--max-txn-ops`. */
+/** The default of `--max-txn-ops`. */
 const mostKeysAtOnce = 128;
 
-/** Of more leases, nobody asks for the keys. */
+/** With more leases, their keys are not queried. */
 const mostLeases = 1000;
 
-/** All that there can be. */
 const everyKey = { key: Buffer.from([0]), rangeEnd: Buffer.from([0]) };
 
-/** How long the hash at the end of a snapshot is, in bytes. */
+/** The SHA-256 at the end of a snapshot. */
 const hashBytes = 32;
 
 export interface SnapshotOptions {
   tls: ClientTls | undefined;
   signal: AbortSignal;
   needsQuorum: boolean;
-  /** Is told, once the snapshot has begun, how many keys it has at least that stay until somebody deletes them. */
+  /** Called once the snapshot has started, with a lower bound of its keys that have no lease. */
   counting(keys: Promise<number>): void;
 }
 
 /**
- * A snapshot of the member at `host:port`, as `etcdctl snapshot save` writes it. It fails where it is not whole, and where the
- * member reaches no quorum and `needsQuorum`.
+ * Streams a snapshot in the format of `etcdctl snapshot save`. Fails if it is incomplete, or if `needsQuorum` and the
+ * member has no quorum.
  */
 export function snapshotOf(endpoint: string, options: SnapshotOptions): Readable {
   return Readable.from(blocksOf(endpoint, options), { objectMode: false });
 }
 
-/** Tells of a snapshot, read block by block, whether it ends with the SHA-256 of all before. */
+/** Verifies a snapshot's trailing SHA-256, block by block. */
 export function checkSnapshot(): WholeCheck {
   const hash = createHash('sha256');
   let last = Buffer.alloc(0);
@@ -54,7 +53,6 @@ export function checkSnapshot(): WholeCheck {
 
 interface Counted {
   count: string;
-  /** When that was so. */
   header: { revision: string };
 }
 
@@ -68,21 +66,21 @@ function ask<Reply>(client: Client, service: string, name: string, request: obje
   });
 }
 
-/** etcd has all keys in memory, and counts them there. `serializable`: it need not reach a quorum. */
+/** Counts from etcd's in-memory index. `serializable` needs no quorum. */
 const count = (client: Client, range: { key: Buffer; rangeEnd?: Buffer; serializable: boolean }) =>
   ask<Counted>(client, 'KV', 'Range', { ...range, countOnly: true });
 
-/** Those that go with their leases: where nobody renews these, as in a drill, that is soon. */
+/** These keys expire quickly in a drill, where no client renews the leases. */
 async function leasedKeys(client: Client): Promise<number> {
   const { leases } = await ask<{ leases: { id: string }[] }>(client, 'Lease', 'LeaseLeases', {});
-  if (leases.length > mostLeases) throw new Error(`there are ${leases.length} leases, too many to ask for`);
+  if (leases.length > mostLeases) throw new Error(`too many leases to query: ${leases.length}`);
   const each = await Promise.all(
     leases.map(({ id }) => ask<{ keys: Buffer[] }>(client, 'Lease', 'LeaseTimeToLive', { id, keys: true })),
   );
   return each.reduce((sum, { keys }) => sum + keys.length, 0);
 }
 
-/** Nobody says of which moment a snapshot is that has just begun. What was written since `before` may be missing in it. */
+/** The snapshot's revision is unknown, so any write since `before` may be missing from it. */
 async function leastKeys(client: Client, before: Counted): Promise<number> {
   const leased = await leasedKeys(client);
   const now = await count(client, { ...everyKey, serializable: true });
@@ -101,7 +99,7 @@ async function* blocksOf(
   signal.addEventListener('abort', abort);
   const check = checkSnapshot();
   try {
-    // Behind a Service, each connection may lead to another member. The one that is copied has to have all that was confirmed, too.
+    // Behind a Service, this connection may reach another member, which must also have every committed write.
     const before = await count(client, { key: Buffer.from('health'), serializable: !needsQuorum });
     signal.throwIfAborted();
     call = client.makeServerStreamRequest(path, requestSerialize, responseDeserialize, {});
@@ -114,10 +112,10 @@ async function* blocksOf(
       yield blob;
       await check.update(blob);
     }
-    // The connection has to stay until then.
+    // Keep the connection open until the count is done.
     await Promise.allSettled([keys]);
     if (!(await check.isWhole()))
-      throw etcdError('ETCD_SNAPSHOT_BROKEN', `${endpoint} sent one that is not whole`);
+      throw etcdError('ETCD_SNAPSHOT_BROKEN', `${endpoint} sent a snapshot that fails its checksum`);
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof Error && 'code' in error && 'details' in error)) throw error;

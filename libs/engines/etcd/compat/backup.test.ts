@@ -66,7 +66,7 @@ function jobOf({ steps }: Plan): TakeJob {
   return JSON.parse(variable?.value ?? '');
 }
 
-test('its pod copies from the addresses to the very path, and the status says it in the words of the old operator', () => {
+test("the pod backs up the endpoints to the exact path, and the status uses the old operator's fields", () => {
   const begins = planFor(once, 0);
   const { hosts, folder, fileOf, isDated, to } = jobOf(begins);
   assert.deepEqual(
@@ -85,19 +85,19 @@ test('its pod copies from the addresses to the very path, and the status says it
   });
 });
 
-test('what the old operator has dealt with is left as it is', () => {
+test('a backup handled by the old operator is left unchanged', () => {
   const left = planFor(once, 0, { isOver: true });
   assert.deepEqual([left.reason, left.steps, left.status], ['MadeBefore', [], undefined]);
 });
 
-test('one that the old operator holds can be deleted', () => {
+test("a backup with the old operator's finalizer can be deleted", () => {
   const { steps } = planFor(periodic, 500, { finalizers: ['backup-operator-periodic', 'other'] });
   const [step] = steps.map(({ step, args }) => [step, args]);
   assert.deepEqual(step, ['letGo', { uid: 'b', resourceVersion: '1', finalizers: ['other'] }]);
   assert.deepEqual(planFor(periodic, 500, { finalizers: ['other'] }).steps, []);
 });
 
-test('a periodic one is made whenever its interval has passed, and says all the time when the last was', () => {
+test('a periodic backup runs at each interval, and always reports the last one', () => {
   const early = planFor(periodic, 100);
   assert.deepEqual([early.steps, early.requeueAfterMs], [[], 25_000]);
   const first = planFor(periodic, 125);
@@ -117,7 +117,7 @@ test('a periodic one is made whenever its interval has passed, and says all the 
   assert.deepEqual(said, [false, 'no', '2026-12-17T03:02:10Z']);
 });
 
-test('each kind of store is found where the old operator looks for it', () => {
+test('each storage type resolves to the same location as in the old operator', () => {
   const at = (storageType: string, where: object) => jobOf(planFor({ ...once, storageType, ...where }, 0)).to;
   assert.deepEqual(at('ABS', { abs: { path: 'backups/x', absSecret: 's' } }), {
     azure: { container: 'backups', secret: 's' },
@@ -129,5 +129,8 @@ test('each kind of store is found where the old operator looks for it', () => {
   });
   const nowhere = { ...once.s3, endpoint: 'no address' };
   assert.match(planFor({ ...once, s3: nowhere }, 0).message, /spec\.s3: endpoint: /);
-  assert.match(planFor({ ...once, storageType: 'GCS' }, 0).message, /spec\.gcs: it has to say where/);
+  assert.match(
+    planFor({ ...once, storageType: 'GCS' }, 0).message,
+    /spec\.gcs: is required for the storage type/,
+  );
 });

@@ -9,8 +9,8 @@ import { coreosApi } from '../resource.ts';
 import { checkPlace, placeOf, storageType, stores } from './destination.ts';
 
 /**
- * EtcdBackup, as users of the archived coreos etcd-operator know it. It is made as a `Backup` is, of members that are known by
- * their addresses alone. What is kept is etcd's own file, under the name that this operator gives it.
+ * The EtcdBackup kind of the archived CoreOS etcd-operator, implemented with `Backup` against plain endpoints. It
+ * stores a raw etcd snapshot under the name that operator would use.
  */
 
 const seconds = (description: string) => z.number().int().min(0).default(0).describe(description);
@@ -39,7 +39,7 @@ const backupSpec = stores
 
 export type EtcdBackupSpec = z.infer<typeof backupSpec>;
 
-/** What that operator says in the status. */
+/** The archived operator's status fields. */
 const saidFields = z.object({
   succeeded: z.boolean().optional().describe('Whether the last backup succeeded.'),
   Reason: z.string().optional().describe('Why the last backup failed.'),
@@ -77,26 +77,25 @@ export const etcdBackupResource = {
 
 export interface EtcdBackupFacts extends BackupFacts {
   createdAtMs: number;
-  /** It was made by the archived operator, or has failed there. */
+  /** The archived operator has completed or failed this backup. */
   isOver: boolean;
-  /** It is deleted, and waits for these. */
+  /** Set while the resource is being deleted. */
   finalizers: string[] | null;
 }
 
-/** That operator puts it on periodic ones. Nobody else takes it off, and until then they cannot be deleted. */
+/** The archived operator adds this to periodic backups. It blocks deletion, and nothing else removes it. */
 const oldFinalizer = 'backup-operator-periodic';
 
-/** What the step `letGo` is given. */
 export interface LetGo {
   uid: string;
   resourceVersion: string;
-  /** Those that stay. */
+  /** The finalizers to keep. */
   finalizers: string[];
 }
 
 const asking = { engine: 'etcdbackup', resource: etcdBackupResource };
 
-/** What a `Backup` of the same would say. */
+/** The equivalent `Backup`. */
 function asked(spec: EtcdBackupSpec, { namespace }: BackupFacts) {
   const { etcdEndpoints, storageType, clientTLSSecret: secret, backupPolicy: policy } = spec;
   const { to, name: folder } = placeOf(storageType, spec);
@@ -132,21 +131,21 @@ function plan(spec: EtcdBackupSpec | undefined, facts: EtcdBackupFacts, nowMs: n
       resourceVersion,
       finalizers: finalizers.filter((each) => each !== oldFinalizer),
     };
-    const why = `it is deleted: the finalizer ${oldFinalizer} of an operator that is gone is taken off`;
+    const why = `removing the archived operator's finalizer ${oldFinalizer} from the deleted resource`;
     const steps = finalizers.includes(oldFinalizer) ? [{ step: 'letGo', why, args }] : [];
     return { reason: 'Deleted', message: 'the resource is being deleted', steps, status: undefined };
   }
   const { notes } = resource;
   const everyMs = 1000 * (spec.backupPolicy?.backupIntervalInSecond ?? 0);
   if (!notes && !everyMs && isOver) {
-    const message = 'another operator has dealt with it already: what that has kept is not replaced';
+    const message = 'skipped: another operator has handled this backup, and its snapshot is not overwritten';
     return { reason: 'MadeBefore', message, steps: [], status: undefined };
   }
   const said = saidOf(notes);
   const isResting = everyMs > 0 && (!notes || notes.ended !== undefined);
   const leftMs = (notes?.ended ? Date.parse(notes.ended.at) : createdAtMs) + everyMs - nowMs;
   if (isResting && !notes && leftMs > 0) {
-    const message = 'the first backup is made when one interval has passed';
+    const message = 'the first backup runs after one interval';
     return { reason: 'NotDue', message, steps: [], status: { conditions: [] }, requeueAfterMs: leftMs };
   }
   const { spec: backup, found, job } = asked(spec, facts);
@@ -163,7 +162,7 @@ function plan(spec: EtcdBackupSpec | undefined, facts: EtcdBackupFacts, nowMs: n
   };
 }
 
-/** What is known of the last one that has ended, and of the last that was complete. */
+/** Status fields for the last finished and the last successful backup. */
 function saidOf(notes: BackupNotes | null): Said {
   const { ended, said = {} } = notes ?? {};
   if (!ended) return said;
@@ -173,5 +172,5 @@ function saidOf(notes: BackupNotes | null): Said {
   return { succeeded: true, etcdVersion: version, etcdRevision: Number(revision), lastSuccessDate: at };
 }
 
-/** Raise the version with every change of what is decided for the same facts. */
+/** Increment the version whenever the same facts lead to a different plan. */
 export const planner = { name: asking.engine, version: 1, resource: etcdBackupResource, plan };

@@ -1,16 +1,16 @@
 import { z } from 'zod';
 import { type BackupPlace, backupPlace } from '../../../members/backup/spec.ts';
 
-/** Where EtcdBackup and EtcdRestore keep snapshots: the fields of the archived coreos etcd-operator. Pure. */
+/** The storage fields of EtcdBackup and EtcdRestore, as in the archived CoreOS etcd-operator. Pure. */
 
 const path = z
   .string()
-  .regex(/^[^/]+\/.+$/, 'write the bucket or container, then "/" and the name of the snapshot')
+  .regex(/^[^/]+\/.+$/, 'must be <bucket or container>/<snapshot name>')
   .describe('Snapshot location, as <bucket or container>/<name>, e.g. "backups/etcd".');
 const endpoint = (description: string) => z.string().optional().describe(description);
 const secret = (description: string) => z.string().optional().describe(`Name of a Secret: ${description}`);
 
-/** The fields of a spec that say it: one of them counts, as the type says. */
+/** The storage type selects one of these. */
 export const stores = z.object({
   s3: z
     .object({
@@ -59,17 +59,17 @@ export const storageType = z.enum(types).describe('Selects which of s3, abs, gcs
 
 type Type = (typeof types)[number];
 
-/** Refuses a spec that does not say what its type asks for. */
+/** Validates the field that the storage type selects. */
 export function checkPlace(type: Type, given: Stores, context: z.RefinementCtx): void {
   const field = type.toLowerCase() as keyof Stores;
   const { error } = backupPlace.shape.to.safeParse(placeOf(type, given).to);
   const problems = given[field]
     ? (error?.issues ?? []).map((issue) => `${String(issue.path.at(-1))}: ${issue.message}`)
-    : [`it has to say where in ${type}`];
+    : [`is required for the storage type ${type}`];
   for (const message of problems) context.addIssue({ code: 'custom', path: [field], message });
 }
 
-/** The same as Quorate's own kinds say it, and the name of the snapshot there. */
+/** The destination in Quorate's format, and the snapshot's name. */
 export function placeOf(type: Type, { s3, abs, gcs, oss }: Stores): { to: BackupPlace['to']; name: string } {
   const { path = '' } = { S3: s3, ABS: abs, GCS: gcs, OSS: oss }[type] ?? {};
   const bucket = path.slice(0, path.indexOf('/'));
@@ -82,7 +82,7 @@ export function placeOf(type: Type, { s3, abs, gcs, oss }: Stores): { to: Backup
   if (type === 'GCS')
     return { name, to: { gcs: { bucket, ...named(gcs?.gcpSecret), ...at(gcs?.endpoint) } } };
   if (type === 'OSS') {
-    // It speaks as Amazon's does at other addresses than those that its own tools take.
+    // OSS serves its S3-compatible API on different endpoints than its native one.
     const endpoint = (oss?.endpoint || 'oss-cn-hangzhou.aliyuncs.com').replace(/(^|\/)oss-/, '$1s3.oss-');
     return { name, to: { s3: { bucket, ...named(oss?.ossSecret), ...at(endpoint) } } };
   }

@@ -23,7 +23,7 @@ import {
   restoreOf,
 } from './restore.ts';
 
-/** The kinds of the archived coreos etcd-operator: a Backup and a Restore under other names, and with other fields. */
+/** Maps the archived CoreOS etcd-operator's kinds to Backup and Restore. */
 export const etcdRequests = (databases: readonly Engine[]): Engine[] => [
   etcdBackup(backupEngine([])),
   etcdRestore(restoreEngine(databases)),
@@ -80,7 +80,7 @@ function finalizersOf(resource: KubeObject | undefined): string[] | null {
 const letGo = (metadata: LetGo, context: ActContext) =>
   patchAsRead(resourceTypeOf(etcdBackupResource), { metadata }, context);
 
-/** That operator never looks at one again of which it has said how it ended. */
+/** The archived operator never revisits a resource whose status has a result. */
 function isOver(resource: KubeObject | undefined): boolean {
   const { succeeded, Reason, reason } = (resource?.['status'] ?? {}) as Record<string, unknown>;
   return Boolean(succeeded || Reason || reason);

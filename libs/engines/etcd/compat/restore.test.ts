@@ -70,13 +70,13 @@ function planFor(more: Partial<EtcdRestoreFacts> = {}, target: Target | null = c
   return { ...plan, names: plan.steps.map(({ step }) => step) };
 }
 
-test('what the old operator has dealt with is never done again', () => {
+test('a restore handled by the old operator is never repeated', () => {
   const left = planFor({ isTaken: false, isOver: true });
   assert.deepEqual([left.reason, left.names], ['DoneBefore', []]);
   assert.deepEqual(planFor({ isTaken: false }).names, ['recordNotes']);
 });
 
-test('the snapshot is read first, and replaces data only when it is whole, also of members without claims', () => {
+test('the snapshot is verified before it replaces any data, also for members without PVCs', () => {
   assert.deepEqual(planFor().names, ['createPod']);
   const whole = planFor({ pods: { ok: true, value: [pod] } });
   assert.deepEqual(whole.names, ['replaceData', 'deletePod']);
@@ -88,7 +88,7 @@ test('the snapshot is read first, and replaces data only when it is whole, also 
   assert.match(String(damaged.status?.['reason']), /it is damaged/);
 });
 
-test('without its cluster it waits, and says so', () => {
+test('a restore waits for a missing cluster and reports that', () => {
   const { names, status } = planFor({}, null);
   assert.deepEqual([names, status?.['succeeded']], [[], false]);
   assert.match(String(status?.['reason']), /no EtcdCluster example/);

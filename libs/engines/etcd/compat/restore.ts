@@ -8,8 +8,8 @@ import { coreosApi } from '../resource.ts';
 import { checkPlace, placeOf, storageType, stores } from './destination.ts';
 
 /**
- * EtcdRestore, as users of the archived coreos etcd-operator know it: a `Restore` that replaces what a cluster has. Here, too,
- * nothing is touched before the snapshot was read and found whole.
+ * The EtcdRestore kind of the archived CoreOS etcd-operator: a `Restore` that replaces a cluster's data. Nothing is
+ * changed until the snapshot has been verified.
  */
 
 const restoreSpec = stores
@@ -46,15 +46,15 @@ export const etcdRestoreResource = {
 } satisfies ResourceDefinition;
 
 export interface EtcdRestoreFacts extends RestoreFacts {
-  /** It was noted that Quorate deals with it. */
+  /** Quorate has recorded that it handles this resource. */
   isTaken: boolean;
-  /** The archived operator has dealt with it. */
+  /** The archived operator has handled it. */
   isOver: boolean;
 }
 
 const asking = { engine: 'etcdrestore', resource: etcdRestoreResource };
 
-/** What a `Restore` of the same would say. */
+/** The equivalent `Restore` spec. */
 export function restoreOf(spec: EtcdRestoreSpec): RestoreSpec {
   const { to, name: location } = placeOf(spec.backupStorageType, spec);
   const cluster = { name: spec.etcdCluster.name, replace: true };
@@ -66,13 +66,13 @@ function plan(spec: EtcdRestoreSpec | undefined, facts: EtcdRestoreFacts, nowMs:
   if (!spec || !resource) return planRestore(undefined, facts, nowMs);
   if (!isTaken) {
     if (isOver) {
-      const message = 'another operator has dealt with it already: it is not done again';
+      const message = 'skipped: another operator has handled this restore';
       return { reason: 'DoneBefore', message, steps: [], status: undefined };
     }
     const { uid, resourceVersion } = resource;
     const args: RecordNotes = { uid, resourceVersion, notes: { isDone: false } };
-    // From then on, what the status says was said by Quorate.
-    const why = 'it is noted that Quorate deals with it';
+    // From then on, the status is known to be Quorate's.
+    const why = 'recording that Quorate handles this restore';
     return {
       reason: 'Beginning',
       message: why,
@@ -82,12 +82,12 @@ function plan(spec: EtcdRestoreSpec | undefined, facts: EtcdRestoreFacts, nowMs:
   }
   const { name } = spec.etcdCluster;
   if (!resource.isDone && source.ok && target.ok && target.value === null) {
-    const message = `there is no EtcdCluster ${name} whose data can be replaced: apply it`;
+    const message = `there is no EtcdCluster ${name} to restore into: create it`;
     const conditions = [{ type: 'Complete', status: 'False', reason: 'NoCluster', message } as const];
     const status = { succeeded: false, reason: message, conditions };
     return { reason: 'NoCluster', message, steps: [], status, requeueAfterMs: 5000 };
   }
-  // Who brings this kind along knows that members without claims lose what they have.
+  // Users of this kind expect members without PVCs to lose their data.
   const found = target.ok && target.value ? { ...target.value, mayEnd: true } : null;
   const replaced = { ...facts, target: target.ok ? { ok: true as const, value: found } : target };
   const planned = planRestore(restoreOf(spec), replaced, nowMs, asking);
@@ -101,5 +101,5 @@ function plan(spec: EtcdRestoreSpec | undefined, facts: EtcdRestoreFacts, nowMs:
   return { ...planned, status: { ...said, conditions } };
 }
 
-/** Raise the version with every change of what is decided for the same facts. */
+/** Increment the version whenever the same facts lead to a different plan. */
 export const planner = { name: asking.engine, version: 1, resource: etcdRestoreResource, plan };

@@ -18,24 +18,21 @@ import {
 import type { EtcdSpec } from '../resource.ts';
 import { bumpsRevision } from '../version-rules.ts';
 
-/** How the process of a member is started. */
-
 /** Where a member's volume is mounted. */
 const folder = '/var/etcd';
 
-/** How etcd in a pod begins when its data folder is empty; with data in it, etcd ignores this. */
+/** How etcd starts on an empty data directory. Ignored if there is data. */
 export type Start =
   /** As one of the seeds of a new cluster. */
   | { as: 'seed'; seeds: number[] }
   /** As a member that has just been added to these. */
   | { as: 'joining'; memberUrls: Record<string, string> }
-  /** With the data it had. On an empty folder etcd refuses to start, since it finds itself in no cluster. */
+  /** With its existing data. On an empty directory etcd refuses to start, because it is in no initial cluster. */
   | { as: 'returning' };
 
 /**
- * Answers whether a member reaches quorum, so that the client service sends nobody to one that cannot answer. A full
- * database can still be read, and has to be reached to be mended. (Before 3.4.19, etcd does not make that difference, see
- * `withWayToFull`.)
+ * Checks quorum, so that the client Service routes only to members that can serve. A full database is still readable,
+ * and must be reachable to be fixed. etcd before 3.4.19 ignores the exclusion: see `withWayToFull`.
  */
 export const readinessPath = '/health?exclude=NOSPACE';
 
@@ -45,7 +42,7 @@ export function process(member: NewMember<EtcdSpec, Start>): MemberProcess {
   const isTls = members?.isOnly === true;
   const urls = initialUrls(cluster, spec, start, isTls);
   return {
-    // With its data, etcd ignores this. With an empty folder and no list it does not start.
+    // Ignored if there is data. With no data and an empty list, etcd does not start.
     firstStart: Object.entries(urls)
       .map(([each, url]) => `${each}=${url}`)
       .sort()
@@ -54,14 +51,14 @@ export function process(member: NewMember<EtcdSpec, Start>): MemberProcess {
       'etcd',
       `--name=${name}`,
       `--data-dir=${dataIn(folder)}`,
-      // On all addresses, of whatever family, so that etcdctl in the pod finds it where it looks by default.
+      // Listens on all addresses of both families, so that etcdctl's default endpoint works in the pod.
       `--listen-peer-urls=${peerListeners(members).join(',')}`,
       `--listen-client-urls=${clients ? 'https' : 'http'}://0.0.0.0:${clientPort}`,
       `--initial-advertise-peer-urls=${urls[name] ?? peerUrl(cluster, spec, number, isTls)}`,
       `--advertise-client-urls=${clientUrl(cluster, spec, number, clients !== undefined)}`,
       '--initial-cluster=$(FIRST_START)',
       `--initial-cluster-state=${start.as === 'seed' ? 'new' : 'existing'}`,
-      // A token of its own keeps clusters apart even if a name or an address is used again.
+      // A unique token keeps clusters apart even if a name or an address is reused.
       `--initial-cluster-token=${cluster.uid}`,
       ...(members ? [...certificateFlags('peer-', folders.members, members.files, true)] : []),
       ...(clients ? certificateFlags('', folders.clients, clients.files, clients.isChecked) : []),
@@ -87,14 +84,14 @@ export function process(member: NewMember<EtcdSpec, Start>): MemberProcess {
   };
 }
 
-/** Where its certificates are, as with the coreos etcd-operator. */
+/** The same mount paths as in the CoreOS etcd-operator. */
 const folders = {
   members: '/etc/etcdtls/member/peer-tls',
   clients: '/etc/etcdtls/member/server-tls',
   own: '/etc/etcdtls/operator/etcd-tls',
 };
 
-/** etcd reads certificate and key at each handshake, and the authority at its start alone. */
+/** etcd reads the certificate and key at each handshake, but the CA only at startup. */
 const certificateFlags = (
   kind: '' | 'peer-',
   folder: string,
@@ -102,7 +99,7 @@ const certificateFlags = (
   isChecked: boolean,
 ): string[] => [
   ...[`--${kind}cert-file=${folder}/${certificate}`, `--${kind}key-file=${folder}/${key}`],
-  // Where it knows an authority for clients, it lets in nobody without a certificate of that.
+  // With a trusted CA, etcd always requires client certificates.
   ...(isChecked ? [`--${kind}client-cert-auth`, `--${kind}trusted-ca-file=${folder}/${authority}`] : []),
 ];
 
@@ -112,17 +109,15 @@ function peerListeners(tls: MemberTls['members']): string[] {
   return !tls ? [plain] : tls.isOnly ? [secure] : [plain, secure];
 }
 
-/** With what etcdctl in the pod comes to members. */
 const etcdctlVariables = ({ certificate, key, authority }: CertificateFiles): object[] => [
   { name: 'ETCDCTL_CACERT', value: `${folders.own}/${authority}` },
   { name: 'ETCDCTL_CERT', value: `${folders.own}/${certificate}` },
   { name: 'ETCDCTL_KEY', value: `${folders.own}/${key}` },
 ];
 
-/** etcd has one from 3.3 on. */
 const hasMetricsPort = (version: string): boolean => compareVersions(version, '3.3.0') >= 0;
 
-/** A kubelet has no certificate, so where clients speak TLS it asks at another port; of an old etcd just whether it listens. */
+/** The kubelet has no client certificate. With client TLS it probes the metrics port, or only TCP on an old etcd. */
 function probes(isTls: boolean, version: string): Partial<MemberProcess> {
   const ask = (path: string): object => {
     if (!isTls) return { httpGet: { path, port: clientPort } };
@@ -131,22 +126,22 @@ function probes(isTls: boolean, version: string): Partial<MemberProcess> {
   };
   return {
     readinessProbe: { ...ask(readinessPath), periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 3 },
-    // A member that waits for others at its start answers nothing at all; only one that has served before
-    // is judged by liveness, and that without asking for quorum: a restart cannot bring a lost quorum back.
+    // A starting member does not respond while it waits for peers, so liveness applies only once it has served.
+    // Liveness ignores quorum, which a restart cannot restore.
     startupProbe: { ...ask('/version'), periodSeconds: 1, timeoutSeconds: 3, failureThreshold: 1_000_000 },
     livenessProbe: {
       ...ask('/version'),
       periodSeconds: 5,
       timeoutSeconds: 5,
       failureThreshold: 3,
-      // One that has been deaf for so long does not hear the request to end either. (Kubernetes before 1.25
-      // may not know this field, and waits for the pod's own.)
+      // A process that has hung this long ignores SIGTERM too. Kubernetes before 1.25 may ignore this field and use the
+      // pod's grace period.
       terminationGracePeriodSeconds: 5,
     },
   };
 }
 
-/** The members as a new one is told of them, by their names; none for one that is not new. */
+/** The `--initial-cluster` URLs by member name. Empty for a returning member. */
 function initialUrls(
   cluster: ClusterName,
   spec: EtcdSpec,
@@ -160,13 +155,13 @@ function initialUrls(
   );
 }
 
-/** More than any etcd writes. In a hundred restores of restores, they do not reach what a JavaScript client can count to. */
+/** Above any etcd's write rate. Even a hundred chained restores stay within a JavaScript client's safe integers. */
 const revisionsEachMs = 50;
 
 /**
- * Makes a member of a snapshot: the only one of a new cluster, whatever cluster the snapshot is from. Revisions go far ahead,
- * and those before are called compacted, so that whoever watched the other cluster hears that its past is gone. They go further
- * the later somebody has asked for it: else a second restore of one snapshot would take those back that clients have seen.
+ * Restores a snapshot as the sole member of a new cluster. The revision is bumped and earlier ones are marked
+ * compacted, so that watchers of the old cluster get an error. The bump grows with the request time. Otherwise a second
+ * restore of the same snapshot would reuse revisions that clients have seen.
  */
 function restoreCommand(
   { cluster, spec, template, number, name, restoreAskedAtMs = 0 }: NewMember<EtcdSpec, Start>,

@@ -3,14 +3,14 @@ import type { EtcdMember } from '../client/messages.ts';
 import { nameFromPeerUrls } from '../names.ts';
 import { quorumOf } from '../topology.ts';
 
-/** What a simulated member keeps on its volume, and who its data says that the members are. */
+/** A simulated member's persistent data, including its view of the membership. */
 export interface Data {
   id: string;
-  /** How many entries its log has. */
+  /** The number of Raft log entries. */
   log: number;
   /** The members as of its last entry. */
   members: EtcdMember[];
-  /** The size of its database file; as much as is in use where absent. */
+  /** The database file size. Defaults to the size in use. */
   sizeBytes?: number;
 }
 
@@ -29,7 +29,7 @@ export const seedAt = (url: string): EtcdMember => ({
   isLearner: false,
 });
 
-/** The members that most entries tell of, where a majority of them is among these. */
+/** The membership of the longest log, if a majority of its voters is present. */
 export function agreedBy(all: Data[]): EtcdMember[] | undefined {
   const members = newest(all)?.members;
   const voters = members?.filter(({ isLearner }) => !isLearner) ?? [];

@@ -5,7 +5,7 @@ import { type DatabaseFile, mayDefragment, mostInUse } from '../database.ts';
 import type { MemberFact } from '../facts.ts';
 import type { Data } from './data.ts';
 
-/** How much the databases of simulated members have in them, and how large their files are. */
+/** Database usage and file sizes of simulated members. */
 
 interface Member {
   process: Process;
@@ -13,26 +13,25 @@ interface Member {
   version: string;
 }
 
-/** How much is in use after most keys were deleted, and how much in a full database of etcd's own quota. */
+/** Usage after most keys were deleted, and at etcd's default quota. */
 const fewBytes = 50_000_000;
 const manyBytes = 2_100_000_000;
 
-/** For how many ticks a member serves nobody while it writes its file anew. */
 const ticksToDefragment = 3;
 
 export class Databases {
   inUseBytes = fewBytes;
-  /** The ids of the members whose databases were full. */
+  /** The IDs of the members with a NOSPACE alarm. */
   full: string[] = [];
 
-  /** Clients write until this member has no more room. */
+  /** Clients write until this member reaches its quota. */
   fill(members: Member[], id: string): void {
     this.full = [...new Set([...this.full, id])];
     this.inUseBytes = manyBytes;
     for (const { data } of members) data.sizeBytes = manyBytes;
   }
 
-  /** Clients have written a lot, and most of it is deleted and forgotten: the files stay as large as they were. */
+  /** Clients write a lot, then delete and compact most of it. The files stay large. */
   empty(members: Member[]): void {
     this.inUseBytes = fewBytes;
     for (const { data } of members) data.sizeBytes = manyBytes;
@@ -52,22 +51,22 @@ export class Databases {
     };
   }
 
-  /** Answers what is wrong with it. */
+  /** Returns the violated invariants. */
   defragment(member: Member, others: Member[], isLeader: boolean): string[] {
     const { process, data, version } = member;
     data.sizeBytes = this.inUseBytes;
     process.hiddenTicks = Math.max(process.hiddenTicks, ticksToDefragment);
     const silent = others.filter((other) => other.process.hiddenTicks > 0).map((other) => other.process.name);
     return [
-      ...(silent.length > 0 ? [`${process.name} defragments while ${silent} does not answer`] : []),
-      ...(isLeader && others.length > 0 ? [`${process.name} defragments and leads`] : []),
+      ...(silent.length > 0 ? [`${process.name} defragments while ${silent} does not respond`] : []),
+      ...(isLeader && others.length > 0 ? [`${process.name} defragments while it is the leader`] : []),
       ...((this.full.length > 0 ? mostInUse(version) > 0 : mayDefragment(version))
         ? []
         : [`${process.name} defragments with ${version}`]),
     ];
   }
 
-  /** As a member said that they are: answers how large its file is. */
+  /** Initializes from an observed status. Returns that member's file size. */
   adopt({ alarms, database, isFragmented }: Status): number | undefined {
     this.full = alarms.flatMap(({ kind, memberId }) => (kind === 'NOSPACE' ? memberId : []));
     if (database) this.inUseBytes = database.inUseBytes;

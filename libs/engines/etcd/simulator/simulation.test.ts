@@ -8,12 +8,12 @@ import { engine as etcd } from '../index.ts';
 import type { EtcdSpec } from '../resource.ts';
 import { clusterOf } from '../testing/cluster.ts';
 
-/** What an edit of what was observed leads to. */
+/** Forecasts an edit of the observed cluster. */
 async function foresee(observed: Observed<EtcdSpec, EtcdFacts>, edit: object = {}): Promise<Forecast> {
   const { resource } = observed;
   const spec = observed.spec && { ...observed.spec, ...edit };
   const found = await forecast(etcd, { ...observed, spec, resource: resource && { ...resource, spec } });
-  assert.ok(found, 'nothing can be foreseen');
+  assert.ok(found, 'no forecast is possible');
   return found;
 }
 
@@ -22,20 +22,20 @@ const stepsOf = ({ steps }: Forecast) =>
 const margins = ({ steps }: Forecast) =>
   steps.flatMap(({ margin }) => (margin ? [`${margin.serving}/${margin.of} ${spareOf(margin)}`] : []));
 
-/** Its number is recorded in two places: on the resource before its pod is made, and then on the service. */
+/** The ordinal is recorded on the resource before the pod is created, and then on the Service. */
 const joined = (name: string): string[] => [
   ...[`addMember ${name}`, 'recordNotes ', `createPod ${name}`],
   ...['applyService example', `noteBegun ${name}`, `promoteMember ${name}`],
 ];
 
-test('a healthy cluster rests: nothing is done', async () => {
+test('a healthy cluster needs no steps', async () => {
   const { observe } = await clusterOf();
   const found = await foresee(await observe());
   assert.deepEqual([found.steps, found.end, found.reason], [[], 'rests', 'Healthy']);
   assert.deepEqual(found.margin, { serving: 3, of: 3, needed: 2, away: [] });
 });
 
-test('from three to five: one learner after the other, and quorum is never in danger', async () => {
+test('from three to five: one learner at a time, and quorum is never at risk', async () => {
   const { observe } = await clusterOf();
   const found = await foresee(await observe(), { size: 5 });
   assert.deepEqual(stepsOf(found), [...joined('example-4'), ...joined('example-5')]);
@@ -43,7 +43,7 @@ test('from three to five: one learner after the other, and quorum is never in da
   assert.ok(found.steps.every(({ margin }) => margin && spareOf(margin) >= 1));
 });
 
-test('from five to three: the youngest that do not lead go, each with its pod and its claim', async () => {
+test('from five to three: the newest followers are removed, each with its pod and PVC', async () => {
   const { node, likeness, observe } = await clusterOf({ size: 5, pod: { persistentVolumeClaimSpec: {} } });
   const leader = node.running().find(({ name }) => name === likeness.leader());
   const youngest = likeness.members()?.find(({ name }) => name === 'example-5');
@@ -56,7 +56,7 @@ test('from five to three: the youngest that do not lead go, each with its pod an
   assert.deepEqual([found.end, found.marginAtEnd?.of], ['rests', 3]);
 });
 
-/** A cluster of three of whose members these are frozen for ever. */
+/** A cluster of three in which these members are permanently frozen. */
 async function silenced(...names: string[]): Promise<Observed<EtcdSpec, EtcdFacts>> {
   const { node, observe } = await clusterOf();
   for (const process of node.running()) if (names.includes(process.name)) process.frozenTicks = 1e9;
@@ -64,7 +64,7 @@ async function silenced(...names: string[]): Promise<Observed<EtcdSpec, EtcdFact
   return observe();
 }
 
-test('a member that is silent stays so: the plan says where that leads', async () => {
+test('the forecast assumes that an unresponsive member stays so', async () => {
   const found = await foresee(await silenced('example-3'), { size: 4 });
   assert.deepEqual(stepsOf(found).slice(0, 1), ['addMember example-4']);
   assert.equal(found.reason, 'MemberUnhealthy');
@@ -101,7 +101,7 @@ test('a new cluster is bootstrapped', async () => {
   assert.equal(found.reason, 'Healthy');
 });
 
-test('of a deleted resource, everything goes in order', async () => {
+test('the objects of a deleted resource are deleted in order', async () => {
   const { observe } = await clusterOf({ pod: { persistentVolumeClaimSpec: {} } });
   const { facts, ...rest } = await observe();
   const gone = { ...rest, spec: undefined, resource: undefined, facts: { ...facts, resource: null } };
@@ -113,7 +113,7 @@ test('of a deleted resource, everything goes in order', async () => {
   assert.deepEqual([found.end, found.reason], ['rests', 'Deleted']);
 });
 
-test('what could not be read cannot be foreseen', async () => {
+test('unreadable facts allow no forecast', async () => {
   const { observe } = await clusterOf();
   const { facts, ...rest } = await observe();
   const pods = { ok: false as const, error: 'x' };

@@ -12,15 +12,15 @@ import { Databases } from './database.ts';
 import { deafAmong, wantsTls } from './tls.ts';
 
 /**
- * etcd in small, for simulated worlds: who runs, who leads, what a quorum agrees on. Keys and values are a number of log
- * entries, elections take no time, and all members that one quorum reaches see the same.
+ * Simulates etcd's membership, leadership and quorum. Data is only a count of log entries, elections are instant, and
+ * all members of a quorum see the same state.
  */
 
 interface Running {
   process: Process;
   data: Data;
   version: string;
-  /** It has reached a quorum since it began. Before that it answers nothing. */
+  /** Has reached quorum since it started. Until then it does not respond. */
   hasServed: boolean;
 }
 
@@ -28,28 +28,28 @@ export interface EtcdLikeness extends FamiliarLikeness<MemberFact> {
   connect: Connect;
   /** The members that a running majority agrees on; `undefined` without one. */
   members(): EtcdMember[] | undefined;
-  /** The names of the members whose processes run and are not stopped. */
+  /** The members that are running and not frozen. */
   live(): string[];
   leader(): string | undefined;
   /** Whether these disks are enough for a quorum, once all of their members run. */
   isEnough(disks: Disk[]): boolean;
-  /** Clients write until a member has no more room; or they delete most of it, and have it forgotten. */
+  /** Clients write up to the quota, or delete and compact most keys. */
   fillDatabase(pick: number): void;
   emptyDatabase(): void;
   databases: Databases;
   files(): DatabaseFile[];
-  /** What must never happen to an etcd, and did. */
+  /** The violated invariants. */
   violations(): string[];
 }
 
 const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(peerUrls);
 
-/** `hasClients`: whether anybody has been told that what he wrote is safe. */
+/** `hasClients`: whether any write has been acknowledged to a client. */
 export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikeness {
   const processes = new Map<string, Running>();
-  /** Whose data was ever under a name. */
+  /** The member ID last used under each name. */
   const held = new Map<string, string>();
-  /** What images hold whose tags say something else. */
+  /** The actual versions of images with misleading tags. */
   const versions = new Map<string, string>();
   const violations: string[] = [];
   const databases = new Databases();
@@ -57,7 +57,7 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
   let leaderId: string | undefined;
   /** The lowest minor version of all members; it rises by itself and never falls. */
   let clusterVersion: string | undefined;
-  /** How many entries clients were told are safe. */
+  /** The number of entries acknowledged to clients. */
   let acknowledged = 0;
 
   const live = () =>
@@ -66,13 +66,13 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
   const runs = (id: string | undefined) => live().find(({ data }) => data.id === id);
   const lowest = () => lowestVersion(live().map(({ version }) => version)) ?? '';
 
-  /** None that a member has that was observed. */
+  /** Skips the IDs of observed members. */
   function nextId(): string {
     const id = `m${++given}`;
     return live().some(({ data }) => data.members.some((member) => member.id === id)) ? nextId() : id;
   }
 
-  /** One more entry, after which these are the members. Voters have it at once, and learners catch up by and by. */
+  /** Appends an entry with this membership. Voters get it immediately, and learners catch up gradually. */
   function append(members: EtcdMember[]): number {
     const all = live().map(({ data }) => data);
     const log = 1 + (newest(all)?.log ?? 0);
@@ -83,7 +83,7 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
     return log;
   }
 
-  /** Why a process of this version cannot run. Notes a mix of versions that etcd does not support. */
+  /** Why this version cannot run. Also records an unsupported version skew as a violation. */
   function whyRefused(name: string, version: string): string | undefined {
     if (clusterVersion !== undefined && compareMinors(version, clusterVersion) < 0)
       return 'cluster cannot be downgraded';
@@ -93,7 +93,7 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
     return undefined;
   }
 
-  /** Begins on an empty disk, as its flags and its peers say. Answers its last words instead where it cannot. */
+  /** Starts on an empty disk according to the flags and peers. Returns the termination message on failure. */
   function begin({ name, command }: Process): Data | string {
     const flag = (of: string) =>
       command.find((each) => each.startsWith(`--${of}=`))?.slice(of.length + 3) ?? '';
@@ -119,16 +119,16 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
     return { id: member.id, log: 0, members };
   }
 
-  /** A voter without its data may vote against what it has agreed to. Of two, the other one still has all that. */
+  /** A voter that lost its data may vote against committed entries. With two members, the other still has them all. */
   function noteHolder(name: string, { id, isLearner }: EtcdMember, members: EtcdMember[]): void {
     const before = held.get(name);
     held.set(name, id);
     if (before === undefined || !hasClients()) return;
-    if (before !== id) violations.push(`the number of ${name} is given twice`);
+    if (before !== id) violations.push(`the ordinal of ${name} is reused`);
     else if (!isLearner && members.length !== 2) violations.push(`${name} votes with an empty disk`);
   }
 
-  /** With a quorum a client writes, all running members catch up, newcomers by and by, and are noted as started. */
+  /** With quorum: commits a client write, replicates it, and marks running members as started. */
   function replicate(): void {
     const members = agreed();
     if (!members) {
@@ -153,7 +153,7 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
       clusterVersion = lowest();
   }
 
-  /** Two that run can always speak to each other, however one of them was just made. */
+  /** Any two running members must be able to connect, even during a TLS migration. */
   function noteDeaf(members: EtcdMember[]): void {
     const listed = members.flatMap((member) => {
       const process = runs(member.id)?.process;
@@ -168,9 +168,9 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
     const found = () => {
       const member = live().find(({ process }) => `${process.ip}:2379` === endpoint);
       if (!member?.hasServed || member.process.hiddenTicks > 0) throw refuse('no connection');
-      // Who says nothing of it is a person, and knows how to come.
+      // A caller without the option is a simulated user, who connects correctly.
       if ('tls' in options && wantsTls(member.process) !== (options.tls !== undefined))
-        throw refuse('it speaks otherwise');
+        throw refuse('TLS mismatch');
       return member;
     };
     const isLearner = ({ id, members }: Data) =>
@@ -180,14 +180,14 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
       if (isLearner(data)) throw refuse('etcdserver: rpc not supported for learner');
       return data;
     };
-    /** The members, as a quorum knows them that this one reaches. */
+    /** The membership according to this member's quorum. */
     const quorum = () => {
       const { id } = voter();
       const members = agreed();
       if (!members?.some((member) => member.id === id)) throw refuse('etcdserver: no leader');
       return members;
     };
-    const others = () => Promise.reject(new Error('the likeness has no keys'));
+    const others = () => Promise.reject(new Error('the simulator has no keys'));
     return {
       async status() {
         const member = found();
@@ -279,11 +279,11 @@ export function etcdLikeness(hasClients: () => boolean = () => true): EtcdLikene
     violations: () => violations,
     start(process) {
       const { disk, name, image } = process;
-      // One that was observed runs already, whatever the tag of its image says.
+      // An observed member is already running, whatever its image tag says.
       const observed = disk['version'] as string | undefined;
       if (observed !== undefined) versions.set(image, observed);
       const version = versions.get(image) ?? image.replace(/^.*:v/, '');
-      // The first process of all begins a cluster that knows of none before it.
+      // The very first process starts a cluster with no earlier cluster version.
       if (!hasClients() && live().length === 0 && !dataOn(disk)) clusterVersion = undefined;
       const refusal = observed === undefined ? whyRefused(name, version) : undefined;
       if (refusal !== undefined) return refusal;

@@ -1,6 +1,6 @@
 import type { Process } from '../../../members/simulator/node.ts';
 
-/** Whom a process of etcd understands, by its flags: what a simulated member is judged by that speaks TLS, or not yet. */
+/** Checks from their flags whether simulated members can connect, with or without TLS. */
 
 const flagOf = ({ command }: Process, name: string): string | undefined =>
   command.find((each) => each.startsWith(`--${name}=`))?.slice(name.length + 3);
@@ -11,22 +11,22 @@ const placeOf = (url: string): string => {
   return `${protocol}${port}`;
 };
 
-/** Whether clients have to come with TLS. */
+/** Whether clients must use TLS. */
 export const wantsTls = (process: Process): boolean =>
   flagOf(process, 'listen-client-urls')?.startsWith('https:') ?? false;
 
-/** Who of these cannot speak to whom, each listed under its address. */
+/** The pairs of members that cannot connect through their peer URLs. */
 export const deafAmong = (listed: { process: Process; url: string }[]): string[] =>
   listed.flatMap((one) =>
     listed.flatMap((other) => (one === other ? [] : (whyDeaf(one.process, other.process, other.url) ?? []))),
   );
 
-/** Why the one cannot speak to the other, who is listed under this address; `undefined` where it can. */
+/** Why `one` cannot connect to `other` at this URL, if it cannot. */
 function whyDeaf(one: Process, other: Process, url: string): string | undefined {
   const listens = flagOf(other, 'listen-peer-urls')?.split(',').map(placeOf);
   if (listens && !listens.includes(placeOf(url))) return `${other.name} does not listen at ${url}`;
   const isSecure = url.startsWith('https:');
   const [has, needs] = [one, other].map((each) => flagOf(each, 'peer-cert-file'));
-  if (isSecure && has === undefined) return `${one.name} has no certificate to come to ${other.name} with`;
-  return isSecure && has !== needs ? `${one.name} and ${other.name} trust different authorities` : undefined;
+  if (isSecure && has === undefined) return `${one.name} has no certificate to connect to ${other.name}`;
+  return isSecure && has !== needs ? `${one.name} and ${other.name} trust different CAs` : undefined;
 }

@@ -37,7 +37,7 @@ test('a new cluster is recorded first, then all its seeds start at once with the
   assert.equal(flags['initial-cluster-token'], uid);
 });
 
-test('a cluster that another operator runs is not begun beside it', () => {
+test('a cluster that another operator runs is not bootstrapped again', () => {
   const ran = (...value: string[]) => ({ facts: () => ({ formerPods: { ok: true as const, value } }) });
   const plan = planFor({ size: 3, notes: null, services: 'none', ...ran('example-x7k2p') });
   assert.deepEqual([plan.reason, plan.steps], ['RunByAnother', []]);
@@ -46,12 +46,12 @@ test('a cluster that another operator runs is not begun beside it', () => {
   assert.equal(free.reason, 'NotBootstrapped');
 });
 
-test('with claims, each seed gets its claim before its pod', () => {
+test('each seed gets its PVC before its pod', () => {
   const plan = planFor({ size: 1, claims: true, notes: null, services: 'none' });
   assert.deepEqual(stepsOf(plan).slice(-2), ['createClaim example-1', 'createPod example-1']);
 });
 
-test('a seed that was not made yet is made, because the cluster has not formed', () => {
+test('a missing seed is created while the cluster is bootstrapping', () => {
   const members = [...well(1, 2).map((seed) => ({ ...seed, silent: true as const }))];
   const plan = planFor({
     size: 3,
@@ -87,13 +87,13 @@ test('one late seed is waited for at first, and after a while a quorum of seeds 
   assert.equal(stepsOf(planFor({ ...sketch, ageSeconds: 30 }))[0], 'recordNotes formed 3');
 });
 
-test('a seed that took part and lost its data does not begin again, because the others still know it', () => {
+test('a seed that joined and lost its data is not restarted, because the others still know it', () => {
   const members = [...well(1, 2), { number: 3, pod: 'none' as const }];
   const plan = planFor({ members, notes: { formed: false }, services: 'closed', ageSeconds: 5 });
   assert.deepEqual(stepsOf(plan), ['recordNotes formed 3', 'applyService example-client']);
 });
 
-test('too many seeds that come back empty block the birth, because none of them may begin again', () => {
+test('the bootstrap is blocked if too many seeds return without their data', () => {
   const trouble = 'CrashLoopBackOff (exit code 1: member 1 has already been bootstrapped)';
   const members = [{ number: 1, trouble }, { number: 2, trouble }, { number: 3 }];
   const plan = planFor({ members, notes: { formed: false }, services: 'closed' });
@@ -101,7 +101,7 @@ test('too many seeds that come back empty block the birth, because none of them 
   assert.match(plan.blocked?.evidence ?? '', /example-1: .*already been bootstrapped/);
 });
 
-test('a claim deleted before its seed was scheduled is made again, because the pod waits for it', () => {
+test('a PVC deleted before its seed was scheduled is recreated, because the pod waits for it', () => {
   const members = [{ number: 1, claim: 'none' as const, trouble: 'Unschedulable' }];
   const plan = planFor({ members, claims: true, notes: { formed: false }, services: 'closed' });
   assert.deepEqual(stepsOf(plan), ['createClaim example-1']);
@@ -113,35 +113,35 @@ test('nothing is touched while the cluster is paused, even if members are missin
   assert.equal(plan.status?.['controlPaused'], true);
 });
 
-test('a name that can be no service is refused with the field named, before anything is made', () => {
+test('an invalid Service name is rejected with the field, before anything is created', () => {
   const plan = planFor({ size: 3, notes: null, services: 'none', facts: () => ({ name: 'my.etcd' }) });
   assert.deepEqual([plan.reason, plan.steps], ['InvalidName', []]);
   assert.match(plan.blocked?.evidence ?? '', /metadata\.name/);
 });
 
-test('a removed annotation is written again and nothing bootstrapped, because members exist', () => {
+test('a removed annotation is restored without a bootstrap, because members exist', () => {
   const plan = planFor({ members: well(2, 3, 4), notes: null });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['NotesLost', ['recordNotes formed 4']]);
 });
 
-test('the version is put back as the oldest of the members, since a newer one may not run at all', () => {
+test('the version is restored from the oldest member, because a newer one may not run', () => {
   const tried: Sketch = { number: 1, version: '3.5.99', trouble: 'ImagePullBackOff' };
   const plan = planFor({ members: [tried, ...well(2, 3)], version: '3.4.23', notes: null });
   assert.equal(firstArgs<{ notes: Notes }>(plan).notes.version, '3.4.23');
 });
 
-test('with annotation and members removed by hand, the services still tell that the cluster has lived', () => {
+test('with the annotation and members deleted, the Services still show that the cluster existed', () => {
   const plan = planFor({ size: 3, notes: null });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['NotesLost', ['recordNotes formed 0']]);
 });
 
-test('a damaged annotation with nothing else left blocks, because the cluster may have lived', () => {
+test('a corrupt annotation with nothing else left blocks, because the cluster may have existed', () => {
   const plan = planFor({ size: 3, notes: '{"seeds":', services: 'none' });
   assert.deepEqual([plan.reason, plan.steps], ['NotesDamaged', []]);
   assert.match(plan.blocked?.rule ?? '', /never bootstrapped twice/);
 });
 
-test('what a deleted resource of the same name left goes first, and then its data is found', () => {
+test('the leftovers of a deleted resource of the same name are removed before its data is adopted', () => {
   const older = worldOf({ members: well(1, 2), claims: true, notes: { lastNumber: 5 } });
   const left = <Fact extends { ownerUid: string | null }>(fact: Fact): Fact => ({
     ...fact,
@@ -155,7 +155,7 @@ test('what a deleted resource of the same name left goes first, and then its dat
     [first.reason, stepsOf(first)],
     ['PredecessorLeft', ['deletePod example-1', 'deletePod example-2']],
   );
-  // Applied after a minute, and first looked at after an hour.
+  // Applied after a minute, and first reconciled after an hour.
   const planned = (changed: Partial<ClaimFact>, more: Partial<ResourceFact> = {}) => {
     const value = claims.map((claim) => ({ ...claim, ...changed }));
     const facts = ({ resource }: EtcdFacts) => ({
@@ -171,11 +171,11 @@ test('what a deleted resource of the same name left goes first, and then its dat
   const notKept = { keep: '0', notes: { state: 'absent' as const } };
   for (const changed of [{ keepUntilMs: 59_000 }, { afterDelete: notKept }])
     assert.deepEqual([planned(changed).reason, stepsOf(planned(changed))], ['DataFound', deleted]);
-  // One that begins with a backup leaves it to the person who has said so.
+  // A cluster restored from a backup leaves the PVC to the user who retained it.
   assert.equal(firstArgs<KeepClaim>(planned({ keepUntilMs: null }, { origin })).until, 'forever');
 });
 
-test('what a restore has put aside goes when its time is over, but never before the cluster has formed', () => {
+test('PVCs retained by a restore are deleted when they expire, but never before the bootstrap completes', () => {
   const aside = { ...strayClaim, keepUntilMs: 1000 };
   const stepsWith = (formed: boolean, replacement?: Origin) => {
     const facts = ({ resource }: EtcdFacts) => ({
@@ -190,7 +190,7 @@ test('what a restore has put aside goes when its time is over, but never before 
   assert.ok(!stepsWith(true, origin).includes('deleteClaim example-1'));
 });
 
-test('clients are shut out before a cluster begins anew, also where nothing of it was left', () => {
+test('the client Service is closed before a new bootstrap, even if nothing else is left', () => {
   const facts = ({ resource }: EtcdFacts) => ({
     budgets: { ok: true as const, value: [] },
     resource: resource && { ...resource, replacement: origin },
@@ -206,19 +206,19 @@ test('an object that carries the labels but has no owner blocks, because it is n
   const facts = () => ({ claims: { ok: true as const, value: [strayClaim] } });
   const plan = planFor({ size: 1, notes: null, services: 'none', facts });
   assert.deepEqual([plan.reason, plan.steps], ['PredecessorLeft', []]);
-  assert.match(plan.blocked?.evidence ?? '', /claim example-1/);
+  assert.match(plan.blocked?.evidence ?? '', /PVC example-1/);
 });
 
-test('notes of before the cluster has formed are corrected, and no second cluster is seeded beside it', () => {
+test('outdated pre-bootstrap state is corrected, and no second cluster is seeded', () => {
   const unformed = { formed: false, seeds: 5, lastNumber: 1 };
   const members = well(1, 2, 3);
   const evidences: [evidence: RegExp, sketch: WorldSketch][] = [
-    [/service example-client leads to its members/, { members }],
+    [/Service example-client selects its members/, { members }],
     [
-      /service example-client leads to its members/,
+      /Service example-client selects its members/,
       { members: members.map((each) => ({ ...each, silent: true as const })) },
     ],
-    [/budget example exists/, { members, facts: () => ({ services: { ok: true, value: [] } }) }],
+    [/PDB example exists/, { members, facts: () => ({ services: { ok: true, value: [] } }) }],
     [
       /not the 5 that it was seeded with/,
       { members, facts: () => ({ services: { ok: true, value: [] }, budgets: { ok: true, value: [] } }) },
@@ -235,7 +235,7 @@ test('notes of before the cluster has formed are corrected, and no second cluste
   }
 });
 
-test('notes with numbers that no cluster reaches are damaged', () => {
+test('stored state with impossible numbers is corrupt', () => {
   for (const wrong of [
     { seeds: 100 },
     { lastNumber: Number.MAX_SAFE_INTEGER },

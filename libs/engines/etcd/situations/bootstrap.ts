@@ -25,10 +25,10 @@ import { isDataGone } from '../facts.ts';
 import type { Notes } from '../state.ts';
 import type { Situation, World } from '../world.ts';
 
-/** How long all seeds are waited for before a quorum of them is enough to call the cluster formed. */
+/** How long to wait for all seeds before a quorum of them completes the bootstrap. */
 const seedingPatienceMs = 20_000;
 
-/** Members that are not those that it was seeded with show that a cluster has formed. */
+/** A membership other than the seeds proves that the bootstrap has completed. */
 const otherMembers = ({ membership }: World, notes: Notes): string | undefined => {
   const numbers = membership?.members.map(({ number }) => number ?? 0).sort((a, b) => a - b);
   const isOther = numbers && numbers.join() !== seedNumbers(notes).join();
@@ -39,7 +39,7 @@ const notBootstrapped: Situation = {
   reason: 'NotBootstrapped',
   decide(world) {
     if (hasBegun(world.notes)) return undefined;
-    // A backup is one member's: the others join it, and so it may be of a cluster of any size.
+    // A backup is restored into one member and the others join, so the source cluster's size does not matter.
     const size = world.resource.origin ? 1 : world.spec.size;
     const { version, tls } = world.template;
     const listed = tls?.members && { tls: tls.members.files, onlyTls: true as const };
@@ -47,12 +47,12 @@ const notBootstrapped: Situation = {
     const notes: Notes = { seeds: size, lastNumber, formed: false, version, ...listed };
     const seeds = seedNumbers(notes);
     return {
-      message: `a new cluster of ${size} member(s) is bootstrapped`,
+      message: `bootstrapping a new cluster of ${size} member(s)`,
       steps: [
         recordNotes(
           world,
           notes,
-          `a new cluster of ${size}: recorded before the first member is made, so that it is never bootstrapped twice`,
+          `recording a new cluster of ${size} before creating members, so that it is never bootstrapped twice`,
         ),
         ...mendServices({ ...world, notes }, false),
         ...seeds.flatMap((number, index) =>
@@ -65,8 +65,8 @@ const notBootstrapped: Situation = {
 };
 
 /**
- * The seeds come up. Nothing is promised to clients yet: their service leads nowhere before the cluster has formed. So
- * a seed that is missing is made again, unless etcd says that it has already taken part.
+ * The seeds are starting. No write is acknowledged yet, because the client Service selects no pods until the bootstrap
+ * completes. So a missing seed is recreated, unless etcd says that it has already started.
  */
 const seeding: Situation = {
   reason: 'Seeding',
@@ -77,18 +77,20 @@ const seeding: Situation = {
     const listed = (number: number) => membership?.members.find((member) => member.number === number);
     const missing = seeds.filter((number) => !podOf(world, number));
     const tookPart = missing.filter((number) => listed(number)?.started && !isKept(claimOf(world, number)));
-    // What the spec asked for may be why, and nobody has agreed on anything with those that do not run.
+    // The old spec may be the cause, and members that do not run have committed nothing.
     const isSilent = Object.values(world.facts.members).every(({ status }) => !status.ok);
     const corrected = world.pods.filter(
       (pod) => isSilent && hasEnded(pod) && !pod.deleting && renewalOf(world, pod, pod.version)?.by === 'pod',
     );
     const steps = [
       ...mendServices(world, false),
-      ...corrected.map((pod) => deletePod(pod, `pod ${pod.name}: it does not run, and the spec has changed`)),
+      ...corrected.map((pod) =>
+        deletePod(pod, `pod ${pod.name}: it is not running, and the spec has changed`),
+      ),
       ...world.pods
         .filter((pod) => isFinished(pod) && !pod.deleting)
-        .map((pod) => deletePod(pod, `pod ${pod.name}: it ended before the cluster had formed`)),
-      // A pod whose claim was deleted before it was scheduled waits for one of that name.
+        .map((pod) => deletePod(pod, `pod ${pod.name}: it terminated during the bootstrap`)),
+      // A pod whose PVC was deleted before scheduling waits for a PVC of that name.
       ...seeds
         .filter((number) => podOf(world, number)?.claimName && !claimOf(world, number))
         .flatMap((number) => createClaim(world, number)),
@@ -109,7 +111,7 @@ const seeding: Situation = {
           recordNotes(
             world,
             { ...notes, formed: true },
-            'the cluster has formed: its seeds reach quorum, so from now on members are only added to it',
+            'the cluster is bootstrapped: its seeds have quorum, so any new member must join it',
           ),
           ...mendServices(world, true),
         ],
@@ -134,14 +136,14 @@ const seeding: Situation = {
   },
 };
 
-/** Some seeds had agreed on data already, and too few of them still have it. */
+/** Some seeds had already committed data, and too few still have it. */
 const seedLostRule = (trouble: string[]): Blocked => ({
-  rule: 'a seed that has taken part in its cluster never begins again without its data',
+  rule: 'a seed that has joined its cluster never restarts without its data',
   evidence: trouble.join('; '),
-  action: 'delete the resource and create it again: the cluster had not been handed over to clients yet',
+  action: 'delete and recreate the resource: the cluster has not served clients yet',
 });
 
-/** In order of precedence. All come before anything that is decided about a formed cluster. */
+/** In order of precedence. All precede the situations of a bootstrapped cluster. */
 export const birth: Situation[] = [
   ...opening({ instead: { notesOutdated: notesOutdated(otherMembers) }, after: { badName: runByAnother } }),
   certificateMissing,

@@ -7,7 +7,7 @@ import { idOf, planFor, type Sketch, stepsOf, type WorldSketch, well } from '../
 const quota = 2 ** 31;
 const [large, small] = [quota, quota / 4];
 
-/** Three members, of which the first leads, or as they are given; with these files, in their order. */
+/** Members with these file sizes. Defaults to three members, with the first as leader. */
 function planWith(sizes: number[], { inUse = small, alarm = true, ...sketch }: Asked = {}): Plan {
   const members: Sketch[] = sketch.members ?? well(...sizes.map((_, index) => index + 1));
   const facts: WorldSketch['facts'] = ({ members: answers }) => ({
@@ -33,7 +33,7 @@ function planWith(sizes: number[], { inUse = small, alarm = true, ...sketch }: A
 
 type Asked = Omit<WorldSketch, 'facts'> & { inUse?: number | number[]; alarm?: boolean };
 
-test('members defragment one at a time, the leader last, after it has handed over', () => {
+test('members defragment one at a time, the leader last and after a leader transfer', () => {
   for (const alarm of [true, false]) {
     const stepsFor = (...sizes: number[]) => stepsOf(planWith(sizes, { alarm, version: '3.4.38' }));
     assert.deepEqual(stepsFor(large, large, large), ['defragment example-2', 'recordNotes formed 3']);
@@ -42,7 +42,7 @@ test('members defragment one at a time, the leader last, after it has handed ove
   }
 });
 
-test('the alarm is taken back when every database has room', () => {
+test('the alarm is disarmed when every database has space', () => {
   const plan = planWith([small, small, small]);
   assert.deepEqual([plan.reason, plan.steps[0]?.step], ['DatabaseFull', 'disarm']);
   assert.deepEqual(plan.steps[0]?.args, {
@@ -53,12 +53,12 @@ test('the alarm is taken back when every database has room', () => {
   assert.equal(planWith([large, large, large], raised).steps[0]?.step, 'disarm');
 });
 
-test('a member that counts less as free than another is made to count again, and only then defragments', () => {
+test('a member that reports less free space than another recounts before it defragments', () => {
   const plan = planWith([large, large, large], { inUse: [small, large, small] });
   assert.deepEqual([plan.reason, plan.about, stepsOf(plan)], ['RoomUncounted', ['example-2'], ['recount']]);
 });
 
-test('nobody defragments in vain, or while a member is away, or with an etcd that could lose data by it', () => {
+test('no defragmentation if it is useless, a member is down, or the version could lose data', () => {
   const nothing = (plan: Plan) => assert.deepEqual(stepsOf(plan), []);
   nothing(planWith([large, large, large], { inUse: large * 0.95 }));
   nothing(planWith([large, large], { members: [...well(1, 2), { number: 3, silent: true }] }));
@@ -67,12 +67,12 @@ test('nobody defragments in vain, or while a member is away, or with an etcd tha
   nothing(planWith([large, large, large], { spec: hidden }));
 });
 
-test('of fewer than three members one defragments only where nobody can write anyway', () => {
+test('with fewer than three members, defragmentation runs only while writes are blocked anyway', () => {
   assert.deepEqual(stepsOf(planWith([large], { alarm: false })), []);
   assert.deepEqual(stepsOf(planWith([large])), ['defragment example-1', 'recordNotes formed 1']);
 });
 
-test('an etcd that crashes without room for a copy, or that a snapshot could harm, does it only when it must and little is in use', () => {
+test('a version with unsafe defragmentation defragments only when full and mostly free', () => {
   const isDone = (asked: Asked) => stepsOf(planWith([large, large, large], asked)).length > 0;
   for (const version of ['3.4.23', '3.5.16']) {
     assert.deepEqual([isDone({ version, alarm: false }), isDone({ version })], [false, true]);
@@ -81,7 +81,7 @@ test('an etcd that crashes without room for a copy, or that a snapshot could har
   assert.equal(isDone({ version: '3.5.23', inUse: large * 0.6 }), true);
 });
 
-test('where a file did not become smaller, that is told, and nobody tries again for hours', () => {
+test('a file that did not shrink is reported, and not retried for hours', () => {
   const hour = 3600;
   const planAfter = (hours: number, sizes: number[], alarm: boolean) =>
     planWith(sizes, {
@@ -95,7 +95,7 @@ test('where a file did not become smaller, that is told, and nobody tries again 
   for (const alarm of [true, false]) {
     const early = planAfter(1, [large, large, large], alarm);
     assert.deepEqual(stepsOf(early), []);
-    assert.match(told(early), /example-2: .* as large as before.*again after 1970-01-01T06:00/);
+    assert.match(told(early), /example-2: defragmentation did not shrink.*retries after 1970-01-01T06:00/);
     assert.equal(planAfter(7, [large, large, large], alarm).steps[0]?.subject, 'example-2');
     assert.equal(planAfter(1, [large, small, large], alarm).reason, 'DatabaseShrunk');
   }

@@ -6,8 +6,8 @@ import type { Member } from '../topology.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
 
 /**
- * Members whose database files are larger than they need to be. One that writes its file anew serves nobody meanwhile, so it is
- * one at a time, while all others serve, and the leader last, after it has handed over.
+ * Defragmentation blocks a member, so it runs on one at a time while all others are healthy. The leader goes last,
+ * after a leader transfer.
  */
 
 const statusOf = ({ facts }: QuorateWorld, { name }: Member) => {
@@ -15,7 +15,7 @@ const statusOf = ({ facts }: QuorateWorld, { name }: Member) => {
   return status?.ok ? status.value : undefined;
 };
 
-/** Its step is the next one for these members; `undefined` where not all voting members are well, or it was in vain. */
+/** The next step to defragment these members. `undefined` if a voter is unhealthy, or during the backoff. */
 function defragmented(world: QuorateWorld, members: Member[], goal: string): Decided | undefined {
   const { membership, notes, nowMs } = world;
   const { voters } = membership;
@@ -24,33 +24,37 @@ function defragmented(world: QuorateWorld, members: Member[], goal: string): Dec
   if (voters.some(({ healthy, pod }) => !healthy || !pod || pod.deleting)) return undefined;
   const heir = member.isLeader ? voters.find(({ id }) => id !== member.id) : undefined;
   if (heir) {
-    const why = `leadership goes from ${member.name} to ${heir.name}, which is done; then the last one can defragment`;
+    const why = `transferring leadership from ${member.name} to ${heir.name} before defragmenting the last member`;
     const step = moveLeader(member, heir, why);
     return { message: `${goal}: ${why}`, about: [member.name], steps: [step], requeueAfterMs: 100 };
   }
-  const why = `member ${member.name}: writes its database file anew, because ${goal}`;
+  const why = `member ${member.name}: defragmenting, because ${goal}`;
   const noted = { ...notes, defragmented: { name: member.name, atMs: nowMs } };
   const steps: Step[] = [
     defragment(membership, member, why),
-    recordNotes(world, noted, `member ${member.name}: is left alone for hours if its file stays as large`),
+    recordNotes(
+      world,
+      noted,
+      `member ${member.name}: recording the attempt, to back off for hours if the file does not shrink`,
+    ),
   ];
   return { message: why, steps, requeueAfterMs: 300 };
 }
 
-/** What was noted of a member is forgotten when its file is smaller, so that it may do that again at any time. */
+/** Clears the backoff once the file has shrunk. */
 export const databaseShrunk: Situation<QuorateWorld> = {
   reason: 'DatabaseShrunk',
   decide(world) {
     const { notes } = world;
     const last = notes?.defragmented;
     if (!last || isLarge(world, last.name) !== false) return undefined;
-    const why = `member ${last.name}: its database file is as small as it can be`;
+    const why = `member ${last.name}: defragmentation is complete`;
     const steps = [recordNotes(world, { ...notes, defragmented: undefined }, why)];
     return { message: why, about: [last.name], steps, requeueAfterMs: 100 };
   },
 };
 
-/** What there is to know while a database has reached its quota, and nothing worse has happened. */
+/** Defined while there is a NOSPACE alarm and no CORRUPT alarm. */
 function fullness(world: QuorateWorld) {
   const { voters } = world.membership;
   const alarms = voters.flatMap((member) => statusOf(world, member)?.alarms ?? []);
@@ -61,7 +65,7 @@ function fullness(world: QuorateWorld) {
   const fileOf = (member: Member) =>
     statusOf(world, member)?.database ?? { sizeBytes: quota, inUseBytes: quota };
   return {
-    /** Of the members whose alarms stand. */
+    /** The members with an active alarm. */
     ids: ids.sort(),
     large: voters.filter((member) => isNearlyFull(fileOf(member).sizeBytes, quota)),
     isMuchFree: (member: Member) => fileOf(member).inUseBytes < quota * mostInUse(member.runs ?? ''),
@@ -69,8 +73,8 @@ function fullness(world: QuorateWorld) {
 }
 
 /**
- * Some database has reached its quota, and there is room again, or can be made. etcd itself never takes the alarm back. Nobody can
- * write meanwhile, so this is done in a cluster of any size.
+ * Frees space after NOSPACE and disarms the alarm, which etcd never does itself. Writes are blocked anyway, so this
+ * applies to clusters of any size.
  */
 export const databaseFull: Situation<QuorateWorld> = {
   reason: 'DatabaseFull',
@@ -78,18 +82,18 @@ export const databaseFull: Situation<QuorateWorld> = {
     const full = fullness(world);
     if (!full) return undefined;
     if (full.large.length === 0) {
-      const why = 'every database has room again, so clients may write';
+      const why = 'every database has space again; disarming the NOSPACE alarm';
       return { message: why, steps: [disarm(world.membership, full.ids, why)], requeueAfterMs: 100 };
     }
     return full.large.every(full.isMuchFree)
-      ? defragmented(world, full.large, 'it is full, and much of it is free')
+      ? defragmented(world, full.large, 'the database file is at its quota and has reclaimable space')
       : undefined;
   },
 };
 
 /**
- * All members have the same keys, yet some count much as free and others do not. etcd counts what a compaction has freed only when
- * it writes next, and a full one writes no more. So one that was late with its compaction would look full for good.
+ * Members with the same keys can report different free space. etcd accounts for compacted space only at its next write,
+ * and NOSPACE blocks writes. So a member that compacted late would look full forever.
  */
 export const roomUncounted: Situation<QuorateWorld> = {
   reason: 'RoomUncounted',
@@ -99,12 +103,12 @@ export const roomUncounted: Situation<QuorateWorld> = {
     if (!full || !id || !world.membership.voters.some(full.isMuchFree)) return undefined;
     const about = full.large.filter((member) => !full.isMuchFree(member)).map(({ name }) => name);
     if (about.length === 0) return undefined;
-    const why = `${about.join(', ')}: may have more room than is counted, as others have; a write makes etcd count again`;
+    const why = `${about.join(', ')}: less free space reported than on other members; forcing a write so that etcd recounts it`;
     return { message: why, about, steps: [recount(world.membership, id, why)], requeueAfterMs: 15_000 };
   },
 };
 
-/** Of fewer than three members none is taken away for it: what is free in the file is used for new data in any case. */
+/** Skipped with fewer than three members. Free space in the file is reused anyway. */
 export const databaseFragmented: Situation<QuorateWorld> = {
   reason: 'DatabaseFragmented',
   decide(world) {
@@ -112,6 +116,6 @@ export const databaseFragmented: Situation<QuorateWorld> = {
     if (voters.length < 3 || voters.some(({ pod }) => !pod?.ready)) return undefined;
     const members = voters.filter((member) => statusOf(world, member)?.isFragmented);
     if (!members.every(({ runs = '' }) => mayDefragment(runs))) return undefined;
-    return defragmented(world, members, 'more than half of it is free');
+    return defragmented(world, members, 'more than half of the database file is free');
   },
 };

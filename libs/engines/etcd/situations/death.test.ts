@@ -6,7 +6,7 @@ import { planFor, stepsOf, strayClaim, well, worldOf } from '../testing/world.ts
 
 const gone = (facts: EtcdFacts): EtcdFacts => ({ ...facts, resource: null });
 
-test('of a deleted cluster the pods go first, so that no etcd loses its disk while it runs', () => {
+test('pods are deleted first, so that no running etcd loses its disk', () => {
   const { facts } = worldOf({ members: well(1, 2), claims: true, keep: '0' });
   const planned = plan(undefined, gone(facts), 0);
   assert.deepEqual(
@@ -16,7 +16,7 @@ test('of a deleted cluster the pods go first, so that no etcd loses its disk whi
   assert.equal(planned.status, undefined);
 });
 
-test('then go the claims, and while one of them is still going the services wait', () => {
+test('PVCs are deleted next, and the Services wait for them', () => {
   const { facts } = worldOf({
     members: [
       { number: 1, pod: 'none' },
@@ -28,7 +28,7 @@ test('then go the claims, and while one of them is still going the services wait
   assert.deepEqual(stepsOf(plan(undefined, gone(facts), 0)), ['deleteClaim example-1']);
 });
 
-test('its claims stay for as long as the spec has said, and then all go at once', () => {
+test('PVCs are retained as long as the spec said, and then all deleted at once', () => {
   const keptUntil = (keepUntilMs: number | null | undefined, nowMs: number) => {
     const claimFact = keepUntilMs === undefined ? {} : { keepUntilMs };
     const members = [1, 2].map((number) => ({ number, pod: 'none' as const, claimFact }));
@@ -46,10 +46,10 @@ test('its claims stay for as long as the spec has said, and then all go at once'
   ]);
   assert.deepEqual(keptUntil(2 * hoursMs, hoursMs), [[], hoursMs, until]);
   assert.deepEqual(keptUntil(2 * hoursMs, 2 * hoursMs), [deleted, 1000, undefined]);
-  assert.deepEqual(keptUntil(null, 1e12), [[], undefined, 'a person deletes them']);
+  assert.deepEqual(keptUntil(null, 1e12), [[], undefined, 'you delete them']);
 });
 
-test('claims of a cluster that was orphaned stay for good, as all else of it', () => {
+test('an orphaned cluster keeps its PVCs, like its other objects', () => {
   const { facts } = worldOf({ members: well(1), claims: true });
   const pods = facts.pods.ok ? facts.pods.value.map((pod) => ({ ...pod, ownerUid: null })) : [];
   const planned = plan(undefined, { ...gone(facts), pods: { ok: true, value: pods } }, 0);
@@ -59,7 +59,7 @@ test('claims of a cluster that was orphaned stay for good, as all else of it', (
   );
 });
 
-test('last go the services', () => {
+test('Services are deleted last', () => {
   const { facts } = worldOf({ size: 1 });
   assert.deepEqual(stepsOf(plan(undefined, gone(facts), 0)), [
     'deleteService example',
@@ -82,7 +82,7 @@ test('objects that were orphaned on purpose stay', () => {
   assert.deepEqual(plan(undefined, gone(facts), 0).steps, []);
 });
 
-test('nothing is deleted while Kubernetes is still taking the name of its owner off what is orphaned', () => {
+test('nothing is deleted while Kubernetes is still removing the owner references of orphans', () => {
   const { facts } = worldOf({ members: well(1, 2, 3), claims: true, keep: '0' });
   const going = (orphaning: boolean) =>
     plan(
@@ -94,18 +94,18 @@ test('nothing is deleted while Kubernetes is still taking the name of its owner 
   assert.equal(going(false).steps.length, 3);
 });
 
-test('a living resource without a spec is never planned for, because nothing may be deleted for that', () => {
+test('an existing resource without a spec is never planned for, so that nothing is deleted', () => {
   const { facts } = worldOf({ members: well(1) });
   assert.throws(() => plan(undefined, facts, 0), /no spec/);
 });
 
-test('what could not be read is waited for, because it might all be there', () => {
+test('unreadable objects are waited for, because they may all exist', () => {
   const planned = planFor({ size: 3, facts: () => ({ pods: { ok: false, error: 'timed out' } }) });
   assert.deepEqual([planned.reason, planned.steps, planned.status], ['Unreadable', [], undefined]);
   assert.match(planned.message, /timed out/);
 });
 
-test('where the right to read a part is missing, nothing is done either, and it is said on the resource', () => {
+test('a missing RBAC read permission also stops all steps, and is reported on the resource', () => {
   const error =
     'the Kubernetes API refused a request: GET /apis/policy/v1/poddisruptionbudgets: poddisruptionbudgets.policy is forbidden: User "worker" cannot list resource "poddisruptionbudgets" (403)';
   const planned = (budgets: EtcdFacts['budgets']) =>

@@ -8,7 +8,7 @@ import { addMember } from '../steps/plan.ts';
 import type { Membership } from '../topology.ts';
 import type { QuorateWorld } from '../world.ts';
 
-/** etcd has learners from 3.4 on (etcd documentation, "Learner"), that is when all its members are. */
+/** Learners need 3.4 or later on every member (etcd documentation, "Learner"). */
 function hasLearners({ membership, notes }: QuorateWorld): boolean {
   const version = lowestVersion([membership.version, notes?.upgradingFrom ?? membership.version]);
   return compareVersions(version ?? '', '3.4.0') >= 0;
@@ -17,7 +17,7 @@ function hasLearners({ membership, notes }: QuorateWorld): boolean {
 export const urlsOf = (membership: Membership): Record<string, string> =>
   Object.fromEntries(membership.members.map((member) => [member.name, member.peerUrl]));
 
-/** Adds one more member, for this reason; `undefined` where the others would not keep quorum with it. */
+/** Adds one member. `undefined` if that would break quorum. */
 export function newcomer(world: QuorateWorld, goal: string): Decided | undefined {
   const { membership, spec, cluster, notes } = world;
   const learner = hasLearners(world);
@@ -25,13 +25,13 @@ export function newcomer(world: QuorateWorld, goal: string): Decided | undefined
   const number = highestNumber(world) + 1;
   const name = memberName(cluster.name, number);
   const url = peerUrl(cluster, spec, number, notes?.tls !== undefined);
-  const how = learner ? 'as a learner, without a vote until it has caught up' : 'with a vote';
+  const how = learner ? 'as a learner until it has caught up' : 'as a voting member';
   const memberUrls = { ...urlsOf(membership), [name]: url };
   return {
-    message: `${goal}: ${name} is added`,
+    message: `${goal}: adding ${name}`,
     steps: [
       addMember(membership, name, url, learner, `${name}: ${goal}; it joins ${how}`),
-      // Between the two: etcd may refuse for a while, which spends no number, and no data is under it yet.
+      // After addMember, so that a refusal uses up no ordinal, and before any data exists under it.
       ...recordNumber(world, number),
       ...createMember(world, number, { as: 'joining', memberUrls }, 'it was added to the cluster'),
     ],

@@ -2,19 +2,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { firstArgs, flagsOf, idOf, planFor, type Sketch, stepsOf, well } from '../testing/world.ts';
 
-test('a deleted pod whose claim keeps the data returns under its own name with that data', () => {
+test('a deleted pod with a PVC is recreated with its name and data', () => {
   const plan = planFor({ members: [...well(1, 2), { number: 3, pod: 'none' }], claims: true });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['MemberReturning', ['createPod example-3']]);
   assert.equal(flagsOf(plan, 'example-3')['initial-cluster-state'], 'existing');
   assert.equal(flagsOf(plan, 'example-3')['initial-cluster'], '');
 });
 
-test('a pod that is only being deleted is waited for, because its process may still run', () => {
+test('a terminating pod is waited for, because its process may still run', () => {
   const plan = planFor({ members: [...well(1, 2), { number: 3, pod: 'deleting' }] });
   assert.deepEqual([plan.reason, plan.steps], ['MemberUnhealthy', []]);
 });
 
-test('a deleted pod without a claim took its data along, so the member is removed', () => {
+test('a deleted pod without a PVC has lost its data, so the member is removed', () => {
   const plan = planFor({ members: [...well(1, 2), { number: 3, pod: 'none' }] });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['MemberLost', ['removeMember example-3']]);
   assert.deepEqual(firstArgs(plan), {
@@ -37,7 +37,7 @@ test('of two lost members of five, only one is removed at a time', () => {
   assert.deepEqual(stepsOf(planFor({ members })), ['removeMember example-4']);
 });
 
-test('a returning member that finds its folder empty is lost, by the word of etcd itself', () => {
+test('a returning member is lost if etcd reports an empty data directory', () => {
   const trouble =
     'CrashLoopBackOff (exit code 1: cannot fetch cluster info from peer urls: could not retrieve)';
   const plan = planFor({ members: [...well(1, 2), { number: 3, trouble }], claims: true });
@@ -50,7 +50,7 @@ test('a seed that came back empty is lost, because the others say that it was a 
   assert.deepEqual(stepsOf(plan), ['removeMember example-3']);
 });
 
-test('a newcomer that was told of other members than there are now can never start, so it is given up', () => {
+test('a new member with an outdated initial cluster can never start, so it is removed', () => {
   const trouble =
     'CrashLoopBackOff (exit code 1: error validating peerURLs {ClusterID:acf7): member count is unequal)';
   const plan = planFor({
@@ -60,7 +60,7 @@ test('a newcomer that was told of other members than there are now can never sta
   assert.deepEqual([plan.reason, stepsOf(plan)], ['LearnerJoining', ['removeMember example-3']]);
 });
 
-test('a newcomer that does not reach the others yet keeps its place, because its pod tries again', () => {
+test('a new member that cannot reach its peers yet is kept, because its pod retries', () => {
   const trouble =
     'CrashLoopBackOff (exit code 1: cannot fetch cluster info from peer urls: could not retrieve)';
   const newcomer = { number: 3, unstarted: true as const, trouble };
@@ -70,7 +70,7 @@ test('a newcomer that does not reach the others yet keeps its place, because its
   assert.deepEqual([voter.reason, voter.steps], ['MemberStarting', []]);
 });
 
-test('a voter that never got its pod is removed and not started, because only its claim could prove it empty', () => {
+test('a voter that never got its pod is removed, because only its PVC could prove it empty', () => {
   const plan = planFor({ members: [...well(1, 2), { number: 3, pod: 'none', unstarted: true }] });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['MemberLost', ['removeMember example-3']]);
 });
@@ -81,31 +81,31 @@ test('of several lost members one that never started goes first, because it is a
   assert.deepEqual(stepsOf(plan), ['removeMember example-5']);
 });
 
-test('a member that just crashes keeps its place, because its data is there', () => {
+test('a crashing member is kept, because it has its data', () => {
   const members = [...well(1, 2), { number: 3, trouble: 'CrashLoopBackOff (exit code 2: disk full)' }];
   const plan = planFor({ members });
   assert.deepEqual([plan.reason, plan.steps], ['MemberUnhealthy', []]);
   assert.match(plan.message, /example-3 \(CrashLoopBackOff .*disk full/);
 });
 
-test('a member whose claim is gone before its pod could start is lost', () => {
+test('a member is lost if its PVC disappears before its pod starts', () => {
   const members = [...well(1, 2), { number: 3, claim: 'none' as const, trouble: 'Unschedulable' }];
   assert.deepEqual(stepsOf(planFor({ members, claims: true })), ['removeMember example-3']);
 });
 
-test('a pod that has ended for good makes room for its successor', () => {
+test('a terminated pod is deleted so that it can be recreated', () => {
   const plan = planFor({ members: [...well(1, 2), { number: 3, pod: 'ended' }], claims: true });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['PodFinished', ['deletePod example-3']]);
 });
 
-test('of what etcd does not list the pod goes first, after members have confirmed it again', () => {
+test("an unlisted member's pod is deleted first, after the member list is rechecked", () => {
   const plan = planFor({ size: 3, members: [...well(1, 2, 3), { number: 4, unlisted: true }], claims: true });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['NotListed', ['deletePod example-4']]);
   const { unlisted, uid } = firstArgs<{ unlisted: { endpoints: string[] }; uid: string }>(plan);
   assert.deepEqual([uid, unlisted.endpoints], ['pod-4', ['10.0.0.1:2379', '10.0.0.2:2379', '10.0.0.3:2379']]);
 });
 
-test('then goes its claim, with the same proof', () => {
+test('its PVC is deleted next, with the same check', () => {
   const members = [...well(1, 2, 3), { number: 4, pod: 'none' as const, unlisted: true as const }];
   const plan = planFor({ size: 3, members, claims: true });
   assert.deepEqual(stepsOf(plan), ['deleteClaim example-4']);
@@ -122,7 +122,7 @@ test('a learner that was added but never got its pod gets it, with the whole lis
   assert.equal(flagsOf(plan, 'example-3')['initial-cluster']?.split(',').length, 3);
 });
 
-test('before anything is made under a number that is not recorded, the number is recorded', () => {
+test('an ordinal is recorded before any object is created with it', () => {
   const members = [
     ...well(1, 2),
     { number: 3, pod: 'none' as const, learner: true as const, unstarted: true as const },
@@ -131,28 +131,28 @@ test('before anything is made under a number that is not recorded, the number is
   assert.deepEqual(stepsOf(plan), ['applyService example', 'recordNotes formed 3', 'createPod example-3']);
 });
 
-test('a learner that answers is promoted, and etcd judges whether it has caught up', () => {
+test('a responding learner is promoted, and etcd decides whether it has caught up', () => {
   const plan = planFor({ size: 3, members: [...well(1, 2), { number: 3, learner: true }] });
   assert.deepEqual([plan.reason, stepsOf(plan)], ['LearnerJoining', ['promoteMember example-3']]);
 });
 
-test('a learner that does not answer yet is waited for, and nothing else is changed meanwhile', () => {
+test('a learner that does not respond yet is waited for, and nothing else changes', () => {
   const members = [...well(1, 2, 3), { number: 4, learner: true as const, silent: true as const }];
   const plan = planFor({ size: 5, members });
   assert.deepEqual([plan.reason, plan.steps], ['LearnerJoining', []]);
 });
 
-test('a learner that lost its data before it could vote is given up', () => {
+test('a learner that lost its data before promotion is removed', () => {
   const members = [...well(1, 2), { number: 3, learner: true as const, pod: 'none' as const }];
   assert.deepEqual(stepsOf(planFor({ size: 3, members })), ['removeMember example-3']);
 });
 
-test('a learner that is not wanted any more is given up', () => {
+test('a surplus learner is removed', () => {
   const members = [...well(1, 2, 3), { number: 4, learner: true as const }];
   assert.deepEqual(stepsOf(planFor({ size: 3, members })), ['removeMember example-4']);
 });
 
-test('a silent learner is given up for a lost member, because that one must be replaced first', () => {
+test('an unresponsive learner is removed when a lost member must be replaced first', () => {
   const members = [
     ...well(1, 2),
     { number: 3, pod: 'none' as const },
@@ -166,7 +166,7 @@ test('a voter that has not started is waited for', () => {
   assert.deepEqual([plan.reason, plan.steps], ['MemberStarting', []]);
 });
 
-test('a voter that does not start is given up when fewer are wanted or another is lost', () => {
+test('an unstarted voter is removed on scale-in, or when another member is lost', () => {
   const members = [...well(1, 2, 3, 4), { number: 5, unstarted: true as const }];
   assert.deepEqual(stepsOf(planFor({ size: 3, members })), ['removeMember example-5']);
   const withLoss = [
@@ -177,7 +177,7 @@ test('a voter that does not start is given up when fewer are wanted or another i
   assert.deepEqual(stepsOf(planFor({ size: 5, members: withLoss })), ['removeMember example-5']);
 });
 
-test('a member whose claim is being deleted is replaced, and goes only once another has its data', () => {
+test('a member with a terminating PVC is removed only once its replacement has the data', () => {
   const going: Sketch = { number: 3, claim: 'deleting' };
   const before = planFor({ members: [...well(1, 2), going], claims: true });
   assert.equal(before.reason, 'ClaimGoing');
@@ -186,13 +186,13 @@ test('a member whose claim is being deleted is replaced, and goes only once anot
   assert.deepEqual([after.reason, stepsOf(after)], ['ClaimGoing', ['removeMember example-3']]);
 });
 
-test('claims of all members are being deleted: none goes before another has its place, so one more may be lost', () => {
+test('if all PVCs are terminating, a replacement is added first, so that one more failure is tolerated', () => {
   const members: Sketch[] = [1, 2, 3].map((number) => ({ number, claim: 'deleting' }));
   const plan = planFor({ members, claims: true });
   assert.deepEqual(stepsOf(plan).slice(0, 1), ['addMember example-4']);
 });
 
-test('its replacement waits while another member does not answer', () => {
+test('the replacement waits while another member does not respond', () => {
   const members = [
     { number: 1 },
     { number: 2, silent: true as const },
@@ -203,7 +203,7 @@ test('its replacement waits while another member does not answer', () => {
   assert.match(plan.blocked?.rule ?? '', /keeps quorum/);
 });
 
-test('the claim of the only member is the only copy: blocked, until the size lets others copy it', () => {
+test("a sole member's terminating PVC blocks until the cluster is scaled out", () => {
   const members = [{ number: 1, claim: 'deleting' as const }];
   const blocked = planFor({ members, claims: true });
   assert.deepEqual(blocked.steps, []);
@@ -223,7 +223,7 @@ test('leadership is moved before the leader is removed', () => {
   });
 });
 
-test('a leader that does not answer us is not removed, because the others still follow it', () => {
+test('a leader that Quorate cannot reach is not removed, because the others still follow it', () => {
   const plan = planFor({
     size: 3,
     members: well(1, 2, 3, 4),

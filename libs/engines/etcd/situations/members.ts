@@ -9,21 +9,21 @@ import { hasData, type Member, type Membership } from '../topology.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
 import { newcomer, urlsOf } from './learner.ts';
 
-/** A formed cluster with quorum, whose members and Kubernetes objects do not fit together, or which changes. */
+/** Reconciles etcd's membership with the pods and PVCs, in a bootstrapped cluster with quorum. */
 
 type MemberSituation = Situation<QuorateWorld>;
 
-/** Pods that are gone although their member's data is kept, or which were never made for a learner just added. */
+/** Creates the missing pod of a member that has a PVC, or of a just added learner. */
 const memberReturning: MemberSituation = {
   reason: 'MemberReturning',
   decide(world) {
     const missing = world.membership.members.filter((member) => !member.pod && mayStart(member));
     if (missing.length === 0) return undefined;
     return {
-      message: `${missing.map((member) => member.name).join(', ')}: no pod, but the data is kept or not needed yet`,
+      message: `${missing.map((member) => member.name).join(', ')}: creating the missing pod; the data is on a PVC or not needed yet`,
       steps: missing.flatMap((member) => {
         const why = member.started
-          ? 'its claim keeps its data, so it returns'
+          ? 'recreating the pod on its existing PVC'
           : 'it was added to the cluster and has not started';
         const number = member.number ?? 0;
         return [...recordNumber(world, number), ...createMember(world, number, startOf(world, member), why)];
@@ -34,8 +34,8 @@ const memberReturning: MemberSituation = {
 };
 
 /**
- * A member without a pod may be started when its data is kept, or when it is a learner that never ran: then no
- * vote of it can have been counted. Anything else that is empty would be a member with amnesia.
+ * A member may start on its existing data, or empty if it is a learner that never ran and so never voted. Any other
+ * empty member would have forgotten its votes.
  */
 const mayStart = (member: Member): boolean =>
   member.number !== undefined &&
@@ -46,7 +46,7 @@ function startOf(world: QuorateWorld, member: Member): Start {
   return { as: 'joining', memberUrls: urlsOf(world.membership) };
 }
 
-/** A learner is the one membership change in flight; it is finished or given up before anything else is changed. */
+/** A learner is the one membership change in flight. It is promoted or removed before any other change. */
 const learner: MemberSituation = {
   reason: 'LearnerJoining',
   decide(world) {
@@ -60,8 +60,8 @@ const learner: MemberSituation = {
       const why = surplus
         ? `there are ${membership.voters.length} voting members and ${spec.size} are wanted`
         : hinders
-          ? 'it does not answer, and a lost member must be replaced first'
-          : 'its data is lost before it could vote';
+          ? 'it does not respond, and a lost member must be replaced first'
+          : 'it lost its data before promotion';
       return removal(membership, member, `learner ${member.name}: ${why}`);
     }
     if (!member.healthy) {
@@ -73,18 +73,18 @@ const learner: MemberSituation = {
     }
     if (!mayPromote(membership)) {
       return {
-        message: `learner ${member.name} waits for other members: ${health(membership)}`,
+        message: `learner ${member.name} is waiting for other members: ${health(membership)}`,
         about: [member.name],
         requeueAfterMs: 1000,
       };
     }
     return {
-      message: `learner ${member.name} is catching up and becomes a voting member`,
+      message: `learner ${member.name} is catching up and will be promoted`,
       steps: [
         promoteMember(
           membership,
           member,
-          `learner ${member.name}: given a vote, because it answers and etcd finds that it has caught up`,
+          `learner ${member.name}: promoting, provided that etcd finds it caught up`,
         ),
       ],
       requeueAfterMs: 300,
@@ -93,8 +93,8 @@ const learner: MemberSituation = {
 };
 
 /**
- * A voting member that has not started yet: a late seed, or a newcomer where etcd has no learners. Like a learner
- * it is given up when it is not wanted any more, or while it does not start and a lost member must be replaced.
+ * An unstarted voter: a late seed, or a new member without learner support. Like a learner, it is removed if it is
+ * surplus or a lost member must be replaced first.
  */
 const memberStarting: MemberSituation = {
   reason: 'MemberStarting',
@@ -118,17 +118,17 @@ const memberStarting: MemberSituation = {
   },
 };
 
-/** etcd lists a member that can never return: no pod and no data, or a pod that found its data folder empty. */
+/** A listed member that can never return: it has no pod and no data, or its data directory is empty. */
 const memberLost: MemberSituation = {
   reason: 'MemberLost',
   decide({ membership }) {
-    // Those that never started first: such a one is a membership change in flight.
+    // Unstarted members go first: each is a membership change in flight.
     const lost = membership.voters
       .filter((voter) => !hasData(voter))
       .sort((a, b) => Number(a.started) - Number(b.started));
     const member = lost.find((candidate) => mayRemove(membership, candidate));
     if (member) {
-      const why = member.pod ? 'its data folder is empty' : 'its pod is gone and no claim keeps its data';
+      const why = member.pod ? 'its data directory is empty' : 'its pod is gone and it has no PVC';
       return removal(membership, member, `member ${member.name}: ${why}; the others keep quorum without it`);
     }
     if (lost.length === 0) return undefined;
@@ -144,7 +144,7 @@ const memberLost: MemberSituation = {
   },
 };
 
-/** Kubernetes has pods and claims of members that etcd does not list: removed ones. Pod first, then claim. */
+/** Deletes the pods, and then the PVCs, of members that were removed from etcd. */
 const notListed: MemberSituation = {
   reason: 'NotListed',
   decide(world) {
@@ -156,13 +156,13 @@ const notListed: MemberSituation = {
       (claim) => !isListed(claim.name) && !claim.deleting && !pods.some((pod) => pod.name === claim.name),
     );
     if (going.length === 0 && claims.length === 0) return undefined;
-    const why = 'etcd does not list it as a member any more';
+    const why = "no longer in etcd's member list";
     return {
       message: `${[...going, ...claims].map((fact) => fact.name).join(', ')}: ${why}`,
       steps: [
         ...going.map((pod) => deletePod(pod, `pod ${pod.name}: ${why}`, unlisted(pod.name, membership))),
         ...claims.map((claim) =>
-          deleteClaim(claim, `claim ${claim.name}: ${why}`, unlisted(claim.name, membership)),
+          deleteClaim(claim, `PVC ${claim.name}: ${why}`, unlisted(claim.name, membership)),
         ),
       ],
       requeueAfterMs: 300,
@@ -170,7 +170,7 @@ const notListed: MemberSituation = {
   },
 };
 
-/** A claim is being deleted under a member that still runs: another takes its place while its data is still there. */
+/** Replaces a running member whose PVC is terminating, while its data still exists. */
 const claimGoing: MemberSituation = {
   reason: 'ClaimGoing',
   decide(world) {
@@ -178,14 +178,14 @@ const claimGoing: MemberSituation = {
     const { voters } = membership;
     const member = voters.find(losesClaim);
     if (!member) return undefined;
-    const why = `member ${member.name}: its claim is being deleted, so it is replaced while the others keep its data`;
+    const why = `member ${member.name}: its PVC is being deleted, so it is replaced while the other members have its data`;
     const others = voters.filter((voter) => voter.id !== member.id);
     if (!mayRemove(membership, member) || others.some((voter) => !voter.healthy)) {
-      // Another number is wanted: that comes first. Whoever is added gets a copy of the data.
+      // Scaling comes first. Any added member gets a copy of the data.
       if (voters.length !== spec.size) return undefined;
-      const evidence = [`the claim of ${member.name} is being deleted`];
+      const evidence = [`the PVC of ${member.name} is being deleted`];
       return {
-        message: `${why}: not now, ${health(membership)}`,
+        message: `${why}; waiting, because ${health(membership)}`,
         about: [member.name],
         blocked: others.length === 0 ? lastCopyRule(evidence) : quorumRule(membership, evidence),
         requeueAfterMs: 1000,
@@ -193,23 +193,23 @@ const claimGoing: MemberSituation = {
     }
     const added =
       voters.length < mostVoters(world)
-        ? newcomer(world, `the claim of ${member.name} is being deleted, so another takes its place`)
+        ? newcomer(world, `replacing ${member.name}, whose PVC is being deleted`)
         : undefined;
     return added ? { ...added, about: [member.name] } : removal(membership, member, why);
   },
 };
 
-/** Removes a member, after handing its leadership over where it leads. */
+/** Removes a member, after a leader transfer if needed. */
 export function removal(membership: Membership, member: Member, why: string): Decided {
   if (!member.isLeader) {
     return { message: why, steps: [removeMember(membership, member, why)], requeueAfterMs: 300 };
   }
   const heir = membership.healthy.find((voter) => voter.id !== member.id);
   if (!heir || !member.answering) {
-    const message = `${why}; it still leads, so another leader is waited for`;
+    const message = `${why}; it is still the leader, waiting for a new one`;
     return { message, about: [member.name], requeueAfterMs: 500 };
   }
-  const handover = `leadership goes from ${member.name} to ${heir.name}, because it is to be removed: ${why}`;
+  const handover = `transferring leadership from ${member.name} to ${heir.name} before the removal: ${why}`;
   return {
     message: why,
     about: [member.name],
@@ -221,13 +221,13 @@ export function removal(membership: Membership, member: Member, why: string): De
 export const quorumRule = (membership: Membership, evidence: string[]): Blocked => ({
   rule: 'a member is only removed while the rest keeps quorum',
   evidence: [health(membership), ...evidence].join('; '),
-  action: 'bring the members that do not answer back; the cluster then goes on by itself',
+  action: 'bring the unresponsive members back; Quorate then continues automatically',
 });
 
 const lastCopyRule = (evidence: string[]): Blocked => ({
-  rule: 'the only copy of the data is never given up',
+  rule: 'the only copy of the data is never discarded',
   evidence: evidence.join('; '),
-  action: 'set spec.size to 3: new members get a copy of the data, then this one is replaced',
+  action: 'set spec.size to 3: the new members replicate the data, and then this member is replaced',
 });
 
 export const troubleOf = (member: Member): string => (member.pod?.trouble ? ` (${member.pod.trouble})` : '');

@@ -9,19 +9,15 @@ import { authenticationOn } from '../alarms.ts';
 import { type Member, membersDisagree, quorumOf, rememberedMembers } from '../topology.ts';
 import type { Situation, World } from '../world.ts';
 
-/**
- * The cluster was formed and no member reaches quorum. Nothing is taken away then; only members whose data is
- * kept are started again.
- */
+/** A bootstrapped cluster without quorum. No member is removed, and only members with data are restarted. */
 
 /**
- * Pods for the claims that have none: starting a member with its own data can only help. A pod that has ended
- * for good makes room first.
+ * Creates pods for PVCs without one, after deleting terminated pods. Starting a member on its own data is always safe.
  */
 function returning(world: World, remembered: Member[] | undefined): Step[] {
   const finished = world.pods
     .filter((pod) => isFinished(pod) && !pod.deleting && isKept(claimNamed(world, pod.claimName)))
-    .map((pod) => deletePod(pod, `pod ${pod.name}: it has ended for good; its claim keeps its data`));
+    .map((pod) => deletePod(pod, `pod ${pod.name}: it has terminated, and its PVC has the data`));
   const pods = world.claims
     .filter((claim) => isKept(claim) && (remembered?.some((member) => member.name === claim.name) ?? true))
     .map((claim) => memberNumber(world.cluster.name, claim.name))
@@ -29,25 +25,22 @@ function returning(world: World, remembered: Member[] | undefined): Step[] {
     .filter((number) => !podOf(world, number))
     .sort((a, b) => a - b)
     .flatMap((number) =>
-      createMember(world, number, { as: 'returning' }, 'its claim keeps its data, so it returns'),
+      createMember(world, number, { as: 'returning' }, 'recreating the pod on its existing PVC'),
     );
   return [...finished, ...outdated(world), ...unstartable(world), ...pods];
 }
 
-/** Pods that do not run as they are, and would be made otherwise today. Their claims keep the data. */
+/** Failing pods that differ from the current spec and have a PVC. */
 const outdated = (world: World): Step[] =>
   world.pods
     .filter((pod) => hasEnded(pod) && !pod.deleting && isKept(claimNamed(world, pod.claimName)))
     .flatMap((pod) => {
       const renewal = renewalOf(world, pod, pod.version);
       if (renewal?.by !== 'pod') return [];
-      return deletePod(
-        pod,
-        `pod ${pod.name}: it does not run, and is made again, because ${renewal.because}`,
-      );
+      return deletePod(pod, `pod ${pod.name}: not running; recreating it, because ${renewal.because}`);
     });
 
-/** Processes that do not run with a version other than the recorded one, which is known to run: started with that. */
+/** Reverts failing members to the recorded version, which is known to run. */
 const unstartable = (world: World): Step[] =>
   world.pods
     .filter((pod) => pod.trouble !== null && !pod.deleting && !isFinished(pod))
@@ -57,7 +50,7 @@ const unstartable = (world: World): Step[] =>
     )
     .map((pod) => {
       const { version } = world.template;
-      const why = `it does not run with ${pod.version}, so it returns with ${version} (${pod.trouble})`;
+      const why = `it does not start on ${pod.version}; reverting to ${version} (${pod.trouble})`;
       return setImage(world, pod, version, why);
     });
 
@@ -68,8 +61,8 @@ const claimNamed = (world: World, name: string | null): ClaimFact | undefined =>
   world.claims.find((claim) => claim.name === name);
 
 /**
- * Where etcd has no learners, the second member of two votes before it has started, and a pass that ended there
- * left no quorum. It may be started empty: nothing was ever agreed on without the first member, who answers.
+ * Without learner support, the second member counts before it starts, so a reconcile interrupted there leaves no
+ * quorum. It can start empty: nothing was committed without the first member, which responds.
  */
 function second(world: World, remembered: Member[] | undefined): Step[] {
   const [newcomer, first, ...more] = [...(remembered ?? [])].sort(
@@ -87,14 +80,11 @@ const disagreeing: Situation = {
   reason: 'MembersDisagree',
   decide({ facts, cluster }) {
     if (!membersDisagree(facts, cluster.uid)) return undefined;
-    return { message: 'members that each reach a quorum list different members', requeueAfterMs: 500 };
+    return { message: 'members with quorum report different member lists', requeueAfterMs: 500 };
   },
 };
 
-/**
- * It serves, and tells nobody without a user who its members are: so etcd does from 3.4.42, 3.5.28 and 3.6.9 on. What a person can do
- * about it is said in alarms.ts.
- */
+/** Since 3.4.42, 3.5.28 and 3.6.9, authentication also hides the member list. alarms.ts reports the remedy. */
 const locked: Situation = {
   reason: authenticationOn,
   decide(world) {
@@ -104,7 +94,11 @@ const locked: Situation = {
     );
     if (membership || !isAsking) return undefined;
     const steps = returning(world, undefined);
-    return { message: 'it serves those who have a user there', steps, requeueAfterMs: 10_000 };
+    return {
+      message: 'etcd authentication is on, and Quorate has no credentials',
+      steps,
+      requeueAfterMs: 10_000,
+    };
   },
 };
 
@@ -117,7 +111,7 @@ const electing: Situation = {
     const answering = voters.filter((voter) => voter.answering).length;
     if (answering < quorumOf(voters.length)) return undefined;
     return {
-      message: `${answering} of ${voters.length} voting members answer and are electing a leader`,
+      message: `${answering} of ${voters.length} voting members respond and are electing a leader`,
       requeueAfterMs: 300,
     };
   },
@@ -142,29 +136,28 @@ const quorumLost: Situation = {
       steps,
       requeueAfterMs: steps.length > 0 ? 300 : 1500,
       blocked: {
-        rule: `members are only changed while a majority of them agrees (${needed} must answer)`,
+        rule: `membership changes need quorum (${needed} must respond)`,
         evidence,
-        action: `bring the missing members back (their nodes, volumes, network) and the cluster heals by itself; if their data is gone for good, the ways out are shown by: quorate recover ${world.rules.name}/${world.cluster.namespace}/${world.cluster.name}`,
+        action: `bring the missing members back (nodes, volumes, network) and the cluster recovers automatically; if their data is permanently lost, list the recovery options: quorate recover ${world.rules.name}/${world.cluster.namespace}/${world.cluster.name}`,
       },
     };
   },
 };
 
-/** What each member's state is, as far as it can be told. */
 function describeLoss(world: World, names: string[]): string {
-  if (names.length === 0) return 'every pod and every claim of its members is gone';
+  if (names.length === 0) return 'all member pods and PVCs are gone';
   return names
     .toSorted()
     .map((name) => {
       const pod = world.pods.find((candidate) => candidate.name === name);
       const claim = world.claims.find((candidate) => candidate.name === name);
-      if (!pod) return `${name} has no pod${isKept(claim) ? ', its claim keeps its data' : ' and no claim'}`;
+      if (!pod) return `${name} has no pod${isKept(claim) ? ', but its PVC has the data' : ' and no PVC'}`;
       const status = world.facts.members[name]?.status;
       if (status?.ok) {
         const { changes } = status.value;
-        return `${name} answers, without quorum${changes === undefined ? '' : `, and has ${changes} changes`}`;
+        return `${name} responds without quorum${changes === undefined ? '' : `, at Raft index ${changes}`}`;
       }
-      return `${name} does not answer${pod.trouble ? ` (${pod.trouble})` : ''}`;
+      return `${name} does not respond${pod.trouble ? ` (${pod.trouble})` : ''}`;
     })
     .join('; ');
 }

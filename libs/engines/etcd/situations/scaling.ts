@@ -7,7 +7,7 @@ import { newcomer } from './learner.ts';
 import { quorumRule, removal, troubleOf } from './members.ts';
 import { upgrade, upgradeWaits } from './upgrade.ts';
 
-/** A formed cluster with quorum, whose members all have their place: is it the size and version wanted? */
+/** Converges size and version, once the cluster has quorum and its members match their objects. */
 
 type SizeSituation = Situation<QuorateWorld>;
 
@@ -31,15 +31,15 @@ const scaleIn: SizeSituation = {
         requeueAfterMs: 1000,
       };
     }
-    const choice = isOutdated(member) ? 'it is not as the spec asks for' : 'it does not lead';
+    const choice = isOutdated(member) ? 'it does not match the spec' : 'it is not the leader';
     const why = `member ${member.name}: ${goal}; ${choice}, and the rest keeps quorum`;
     return removal(membership, member, why);
   },
 };
 
 /**
- * Who goes first: those that do not answer, then those that would have to be replaced, then the youngest. The leader is a
- * candidate only where it would have to be replaced, and then the last of those.
+ * Removal order: unhealthy members, those due for replacement, then the newest. The leader is a candidate only if it is
+ * due for replacement, and goes last among those.
  */
 const byUse = (a: Member, b: Member, isOutdated: (member: Member) => boolean): number =>
   Number(a.healthy) - Number(b.healthy) ||
@@ -67,7 +67,7 @@ const unhealthy: SizeSituation = {
         `${member.name}${member.pod?.deleting === false ? '' : ' (its pod is being deleted)'}${troubleOf(member)}`,
     );
     return {
-      message: `${health(membership)}; not answering: ${who.join(', ')}`,
+      message: `${health(membership)}; not responding: ${who.join(', ')}`,
       about: silent.map((member) => member.name),
       requeueAfterMs: 1000,
     };
@@ -76,7 +76,7 @@ const unhealthy: SizeSituation = {
 
 const healthy: SizeSituation = {
   reason: 'Healthy',
-  decide: ({ membership }) => ({ message: `all well: ${health(membership)}`, requeueAfterMs: 10_000 }),
+  decide: ({ membership }) => ({ message: `healthy: ${health(membership)}`, requeueAfterMs: 10_000 }),
 };
 
 export const size: SizeSituation[] = [

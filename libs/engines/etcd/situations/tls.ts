@@ -6,9 +6,9 @@ import { isTlsUrl, listedWithTls } from '../tls.ts';
 import type { QuorateWorld, Situation } from '../world.ts';
 
 /**
- * All members speak to each other in either way, so each can be listed under the other of its addresses. What they may be listed
- * with is recorded before the first one is, and forgotten after the last one is not. It is also recorded when all are listed with
- * TLS: then members that are lost together return as they were.
+ * Switches the peer URLs once every member accepts both TLS and plaintext. The certificate is recorded before the first
+ * https URL, and cleared after the last is gone. `onlyTls` is recorded once all URLs are https, so that members lost
+ * together restart unchanged.
  */
 export const addressesChanging: Situation<QuorateWorld> = {
   reason: 'AddressesChanging',
@@ -25,7 +25,7 @@ export const addressesChanging: Situation<QuorateWorld> = {
       requeueAfterMs: 100,
     });
     if (isTls ? !tls : onlyTls) {
-      const why = `members speak ${how} to each other from now on: recorded before the first address changes`;
+      const why = `recording that peers will connect ${how}, before the first peer URL changes`;
       return recorded({ ...rest, tls: files || tls }, why);
     }
     const member = membership.members.find(
@@ -33,10 +33,10 @@ export const addressesChanging: Situation<QuorateWorld> = {
     );
     if (member) {
       const url = peerUrl(cluster, spec, member.number ?? 0, isTls);
-      const why = `member ${member.name}: the others reach it ${how} from now on, and nobody restarts for it`;
+      const why = `member ${member.name}: updating its peer URL so that peers connect ${how}; no restart is needed`;
       return { message: why, steps: [updateMember(membership, member, url, why)], requeueAfterMs: 100 };
     }
     if (isTls && onlyTls) return undefined;
-    return recorded(isTls ? { ...notes, onlyTls: true } : rest, `all members speak ${how} to each other`);
+    return recorded(isTls ? { ...notes, onlyTls: true } : rest, `all peers connect ${how}`);
   },
 };

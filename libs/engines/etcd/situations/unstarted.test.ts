@@ -22,13 +22,13 @@ test('the version may be corrected as long as no seed has run, and is recorded b
   assert.match(JSON.stringify(plan.steps[0]?.args), /"version":"3\.4\.23"/);
 });
 
-test('once a seed has run, another version is no correction any more', () => {
+test('once a seed has run, a version change is no longer a correction', () => {
   const members = [notRun(1), notRun(2), notRun(3, { hasRun: true })];
   const plan = planFor({ members, ...unformed, version: '3.4.23', spec: { version: '3.5.16' } });
   assert.equal(plan.reason, 'Seeding');
 });
 
-test('where a seed began with the version of before, that one is recorded again, and the others get it', () => {
+test('if a seed started on the previous version, that version is recorded again and applied to the others', () => {
   const before: Sketch = notRun(1, { hasRun: true, version: '3.4.23' });
   const more = { ...unformed, spec: { version: '3.5.16' } };
   const plan = planFor({ members: [before, notRun(2), notRun(3)], ...more, version: '3.5.16' });
@@ -39,7 +39,7 @@ test('where a seed began with the version of before, that one is recorded again,
   assert.deepEqual([then.reason, stepsOf(then)], ['ImageCorrected', ['setImage example-2']]);
 });
 
-test('a pod that has never run gets a corrected image in place, also as a newcomer of a formed cluster', () => {
+test('a pod that has never run gets a corrected image in place, also when joining a running cluster', () => {
   const image = 'registry.example/etcd';
   const seeds = corrected({ spec: { repository: image } });
   assert.deepEqual(
@@ -58,7 +58,7 @@ test('a pod that has never run gets a corrected image in place, also as a newcom
   });
 });
 
-test('a member that was changed to an image that cannot be pulled gets that of a corrected repository', () => {
+test('a member whose new image cannot be pulled gets the corrected repository', () => {
   const hindrance = { reason: 'ImagePull', words: 'ErrImagePull', sinceMs: 0, runsSinceMs: null } as const;
   const podFact = { hindrance, image: 'typo.example/etcd:v3.5.16' };
   const tried: Sketch = { number: 2, version: '3.5.16', trouble: 'ErrImagePull', podFact };
@@ -74,7 +74,7 @@ test('a member that was changed to an image that cannot be pulled gets that of a
 const placed = { pod: { nodeSelector: { disk: 'fast' } } };
 const madeFor = (spec: object) => podMadeFor(etcdRules.template(etcdSpec.parse({ size: 1, ...spec })));
 
-test('pods that were never scheduled are made again when the spec says another place, unless they have changed', () => {
+test('unscheduled pods are recreated when the placement changes, unless the pods have changed since', () => {
   const waiting = { nodeName: null, ip: null, madeFor: madeFor(placed) };
   const members = [1, 2].map((number) => notRun(number, waiting));
   const plan = planFor({ members, ...unformed, spec: {} });
@@ -86,14 +86,14 @@ test('pods that were never scheduled are made again when the spec says another p
   assert.equal(planFor({ members, ...unformed, spec: placed }).reason, 'Seeding');
 });
 
-test('a pod that is on a node keeps its place, and one that does not tell what it was made for is left alone', () => {
+test('a scheduled pod is kept, and so is one that does not record its spec', () => {
   const scheduled = notRun(1, { nodeName: 'node', madeFor: madeFor(placed) });
   assert.equal(planFor({ members: [scheduled], ...unformed }).reason, 'Seeding');
   const older = notRun(1, { nodeName: null, madeFor: null });
   assert.equal(planFor({ members: [older], ...unformed }).reason, 'Seeding');
 });
 
-test('a claim that was never bound is made again with its pod when another is asked for', () => {
+test('an unbound PVC is recreated with its pod when the PVC spec changes', () => {
   const wrong = etcdSpec.parse({
     size: 1,
     pod: { persistentVolumeClaimSpec: { storageClassName: 'nonesuch' } },
@@ -107,7 +107,7 @@ test('a claim that was never bound is made again with its pod when another is as
   assert.deepEqual(planFor({ members: [bound], claims: true, ...unformed }).steps, []);
 });
 
-test('what a pod or claim was made for does not depend on the order of fields', () => {
+test('the recorded spec of a pod or PVC does not depend on field order', () => {
   const claim = (spec: object) =>
     claimMadeFor(etcdRules.template(etcdSpec.parse({ size: 1, pod: { persistentVolumeClaimSpec: spec } })));
   assert.equal(claim({ a: 1, b: { c: 1, d: [2] } }), claim({ b: { d: [2], c: 1 }, a: 1 }));

@@ -15,7 +15,7 @@ const leader = (number: number, version?: string): Sketch => ({
 const at = (version: string, ...numbers: number[]): Sketch[] =>
   numbers.map((number) => ({ number, version }));
 
-/** The plan where 3.5.16 is wanted of a cluster that was made with 3.4.23. */
+/** The plan for an upgrade from 3.4.23 to 3.5.16. */
 const upgradeOf = (members: Sketch[], sketch: WorldSketch = {}): Plan =>
   planFor({ members, spec: { version: '3.5.16' }, ...sketch });
 
@@ -32,7 +32,7 @@ test('a follower goes first, by its number, and all others must reach quorum bef
   assert.equal(plan.steps.at(-1)?.disruptive, true);
 });
 
-test('a member that was changed and still is what it was counts as gone: nothing else is taken away', () => {
+test('a member with a pending restart counts as down, so no other is stopped', () => {
   const members = [
     leader(1),
     { number: 2, version: '3.5.16', runs: '3.4.23', changing: true as const },
@@ -40,35 +40,35 @@ test('a member that was changed and still is what it was counts as gone: nothing
   ];
   const plan = upgradeOf(members);
   assert.deepEqual([plan.reason, plan.steps, plan.blocked], ['Upgrading', [], undefined]);
-  assert.match(plan.message, /0 of 3 members run 3\.5\.16; example-2 restarts/);
+  assert.match(plan.message, /0 of 3 members run 3\.5\.16; example-2 is restarting/);
   const scaled = upgradeOf(members, { size: 1 });
-  assert.deepEqual(stepsOf(scaled), ['removeMember example-2'], 'the one that ends anyway');
+  assert.deepEqual(stepsOf(scaled), ['removeMember example-2'], 'the member that is stopping anyway');
 });
 
-test('while the changed member restarts the others wait, and nobody speaks of recovery', () => {
+test('while a member restarts, the others wait and the cluster is not Recovering', () => {
   const plan = upgradeOf([leader(1), { number: 2, version: '3.5.16', silent: true }, ...well(3)]);
   assert.deepEqual([plan.reason, plan.steps], ['Upgrading', []]);
   const held = plan.status?.conditions.filter(({ status }) => status === 'True').map(({ type }) => type);
   assert.deepEqual(held, ['Available', 'Upgrading', 'SpecApplied', 'VersionSupported']);
 });
 
-test('a member that answers as the new one waits for Kubernetes to tell of its new container', () => {
+test('an upgraded member is not done until Kubernetes reports its new container', () => {
   const before = { changedFrom: 'container' };
   const told = { changedFrom: 'container', containerId: 'the next container' };
   const planWith = (podFact: Partial<PodFact>) =>
     upgradeOf([leader(1), { number: 2, version: '3.5.16', podFact }, ...well(3)], { notes: underWay });
   const waits = planWith(before);
-  assert.match(waits.message, /example-2 restarts/);
+  assert.match(waits.message, /example-2 is restarting/);
   assert.ok(!stepsOf(waits).some((step) => step.startsWith('setImage')), stepsOf(waits).join());
   assert.deepEqual(stepsOf(planWith(told)), ['setImage example-3']);
 });
 
-test('a changed member that cannot start blocks the upgrade and says how to go back', () => {
+test('a member that cannot start blocks the upgrade, with rollback advice', () => {
   const trouble = 'ImagePullBackOff: not found';
   const plan = upgradeOf([leader(1), { number: 2, version: '3.5.16', trouble }, ...well(3)]);
   assert.deepEqual([plan.reason, plan.steps], ['Upgrading', []]);
   assert.match(plan.blocked?.evidence ?? '', /example-2.*ImagePullBackOff/);
-  assert.match(plan.blocked?.action ?? '', /3\.4\.23 brings the member back/);
+  assert.match(plan.blocked?.action ?? '', /3\.4\.23 rolls the member back/);
 });
 
 test('a version that cannot start is corrected where it was tried, also when no other member may restart', () => {
@@ -81,7 +81,7 @@ test('a version that cannot start is corrected where it was tried, also when no 
   }
 });
 
-test('a member that merely is slow to answer is not restarted while another one restarts', () => {
+test('a slow member is not restarted while another one restarts', () => {
   const members: Sketch[] = [
     ...[
       { ...leader(1), version: '3.5.16' },
@@ -93,7 +93,7 @@ test('a member that merely is slow to answer is not restarted while another one 
   assert.deepEqual(planFor({ members, ...more }).steps, []);
 });
 
-test('a version that cannot start is taken back where the next one is refused', () => {
+test('a version that cannot start is rolled back if the next one is refused', () => {
   const members = [leader(1), { number: 2, version: '3.5.99', trouble: 'ImagePullBackOff' }, ...well(3)];
   const plan = planFor({ members, spec: { version: '3.9.0' } });
   assert.deepEqual([stepsOf(plan), firstArgs<SetImage>(plan).version], [['setImage example-2'], '3.4.23']);
@@ -105,14 +105,14 @@ test('the new version is recorded for new pods as soon as one member runs it, an
   assert.deepEqual([recorded(plan).version, recorded(plan).upgradingFrom], ['3.5.16', '3.4.23']);
 });
 
-test('the last one hands its leadership to a member that is done, and then restarts as a follower', () => {
+test('the last member transfers leadership to an upgraded one, and restarts as a follower', () => {
   const handover = upgradeOf([leader(1), ...at('3.5.16', 2, 3)], { notes: underWay });
   assert.deepEqual(stepsOf(handover), ['moveLeader example-2']);
   const last = upgradeOf([...well(1), leader(2, '3.5.16'), ...at('3.5.16', 3)], { notes: underWay });
   assert.deepEqual(stepsOf(last), ['setImage example-1']);
 });
 
-test('when all run it the upgrade is complete, and then all is well', () => {
+test('the upgrade completes when all members run the version, and the cluster is then healthy', () => {
   const members = at('3.5.16', 1, 2, 3);
   const plan = upgradeOf(members, { notes: underWay });
   assert.deepEqual([plan.reason, recorded(plan).upgradingFrom], ['UpgradeComplete', undefined]);
@@ -122,32 +122,32 @@ test('when all run it the upgrade is complete, and then all is well', () => {
   assert.equal(after.status?.['currentVersion'], '3.5.16');
 });
 
-test('status tells how far it is, from where and to what', () => {
+test('the status shows the progress and both versions', () => {
   const { status } = upgradeOf([leader(1), ...at('3.5.16', 2), ...well(3)], { notes: underWay });
   const condition = status?.conditions.find(({ type }) => type === 'Upgrading');
   assert.deepEqual([condition?.status, condition?.message], ['True', '1 of 3 members run 3.5.16']);
   assert.deepEqual([status?.['currentVersion'], status?.['targetVersion']], ['3.4.23', '3.5.16']);
 });
 
-test('nobody restarts while another member does not answer', () => {
+test('no member restarts while another does not respond', () => {
   const plan = upgradeOf([leader(1), ...well(2, 3, 4), { number: 5, silent: true }]);
   assert.deepEqual([plan.reason, plan.steps], ['MemberUnhealthy', []]);
 });
 
-test('nobody restarts before Kubernetes finds the one before ready, so that clients are led to it', () => {
+test('no member restarts until the previous pod is ready and so receives clients', () => {
   const back = { number: 2, version: '3.5.16', podFact: { ready: false } };
   const plan = upgradeOf([leader(1), back, ...well(3)], { notes: underWay });
   assert.deepEqual([plan.reason, plan.steps], ['MemberNotReady', []]);
   assert.match(plan.message, /example-2 is not ready yet/);
 });
 
-test('size comes first where both are edited, with the version that runs', () => {
+test('scaling precedes a simultaneous upgrade, and uses the running version', () => {
   const plan = upgradeOf(well(1, 2, 3), { size: 5 });
   assert.equal(plan.reason, 'ScaleOut');
   assert.match(JSON.stringify(plan.steps), /etcd:v3\.4\.23/);
 });
 
-test('one or two members are not restarted, because that takes quorum away, and it says what to do', () => {
+test('one or two members are not restarted, because that breaks quorum, and the plan says what to do', () => {
   for (const members of [well(1), well(1, 2)]) {
     const plan = upgradeOf(members);
     assert.deepEqual([plan.reason, plan.steps], ['Upgrading', []]);
@@ -156,7 +156,7 @@ test('one or two members are not restarted, because that takes quorum away, and 
   }
 });
 
-test('where the cluster has shrunk in the middle of an upgrade, the version to go back to is that of before', () => {
+test('after a scale-in during an upgrade, the advice names the pre-upgrade version', () => {
   const plan = upgradeOf(well(1), { notes: underWay });
   assert.match(plan.blocked?.action ?? '', /spec\.version back to 3\.4\.23/);
 });
@@ -172,12 +172,12 @@ test('versions that etcd does not allow are refused with rule, evidence and what
   refused(at('3.5.25', 1, 2, 3), '3.6.1', /3\.5\.26 first/, { version: '3.5.25' });
   refused(at('3.6.10', 1, 2, 3), '3.7.1', /3\.6\.11 first/, { version: '3.6.10' });
   refused(well(1, 2, 3), '3.3.10', /snapshot/);
-  refused(well(1, 2, 3), '4.0.0', /version of 3/);
+  refused(well(1, 2, 3), '4.0.0', /a 3\.x version/);
   refused(well(1, 2, 3), '3.5.2', /3\.5\.3 or later/);
   refused(at('3.5.16', 1, 2, 3), '3.4.23', /3\.5\.16/, { version: '3.5.16' });
-  // In the middle of an upgrade the cluster is still what its oldest member is.
+  // During an upgrade, the cluster version is that of the oldest member.
   refused([...at('3.5.16', 1, 2), ...well(3)], '3.6.1', /3\.5 first/, underWay);
-  // The last member has been told already, so the cluster may become 3.5 at any moment.
+  // The last member's image has changed, so the cluster may become 3.5 at any moment.
   const told = { number: 3, version: '3.5.16', runs: '3.4.23', changing: true as const };
   refused([...at('3.5.16', 1, 2), told], '3.4.23', /3\.5\.16/, underWay);
 });
@@ -189,7 +189,7 @@ test('the upgrade to 3.6 or 3.7 starts from the patch release that prepares for 
   }
 });
 
-test('an upgrade can be taken back while a member still runs the old version', () => {
+test('an upgrade can be rolled back while a member still runs the old version', () => {
   const members = [...at('3.5.16', 1), leader(2), ...well(3)];
   const first = planFor({ members, spec: { version: '3.4.23' }, notes: underWay });
   assert.deepEqual([first.reason, recorded(first).version], ['VersionProven', '3.4.23']);
@@ -203,7 +203,7 @@ test('patch releases go both ways', () => {
     assert.deepEqual(stepsOf(planFor({ members: well(1, 2, 3), spec: { version } })), ['setImage example-2']);
 });
 
-test('another build of the same version is for new pods, and restarts nobody', () => {
+test('another build of the same version applies to new pods and causes no restart', () => {
   const plan = planFor({ members: well(1, 2, 3), spec: { version: '3.4.23-arm64' } });
   assert.deepEqual([plan.reason, recorded(plan).upgradingFrom], ['VersionProven', undefined]);
   const notes = { version: '3.4.23-arm64' };
@@ -227,7 +227,7 @@ test('where every tag holds the same etcd, the version that is recorded is not r
   assert.deepEqual(stepsOf(planFor({ members: tried, notes, spec })), ['setImage example-2']);
 });
 
-test('without quorum a member that does not run with the version it was changed to returns with the recorded one', () => {
+test('without quorum, a member that fails on its new version is reverted to the recorded one', () => {
   const members = [
     ...well(1),
     { number: 2, version: '3.5.99', trouble: 'ImagePullBackOff' },
@@ -238,7 +238,7 @@ test('without quorum a member that does not run with the version it was changed 
   assert.equal(firstArgs<SetImage>(plan).version, '3.4.23');
 });
 
-test('while an upgrade to 3.4 is under way there are no learners, because the old ones know none', () => {
+test('no learners are added during an upgrade to 3.4, because the old members do not support them', () => {
   const members = [
     ...at('3.4.23', 1, 2),
     { number: 3, pod: 'deleting' as const, version: '3.3.10' },

@@ -17,13 +17,12 @@ import { troubleOf } from './members.ts';
 import { addressesChanging } from './tls.ts';
 
 /**
- * Members are brought to the spec of now as etcd's documentation asks for it of upgrades ("Upgrading etcd clusters and
- * applications"): one at a time, each well again before the next, the leader last and only after it has handed over its
- * leadership. For another image a member's process is restarted in its pod and keeps its data; for other resources
- * nobody restarts where Kubernetes can do that; for all else its pod is made again.
+ * Rolling updates follow etcd's "Upgrading etcd clusters and applications": one member at a time, each healthy before
+ * the next, and the leader last, after a leader transfer. An image change restarts the container and keeps the data.
+ * Resources are resized in place if Kubernetes can. Any other change recreates the pod.
  *
- * The recorded version, which new pods are made with, moves as soon as one member runs the wanted one: its image is
- * proven then, and as others still run the old one, the cluster cannot have become one that refuses either.
+ * New pods use the recorded version. It advances as soon as one member runs the target: the image is then proven, and
+ * while other members run the old version, the cluster accepts both.
  */
 
 type UpgradeSituation = Situation<QuorateWorld>;
@@ -36,7 +35,7 @@ const isAssigned = (member: Member, version: string): boolean =>
 const hasReached = (member: Member, version: string): boolean =>
   member.healthy && isAssigned(member, version) && isSameVersion(member.runs ?? '', version);
 
-/** Why the wanted version is refused. What is recorded and runs is not, whatever an image's tag may hide. */
+/** Why the requested version is refused. A recorded, running version never is, whatever its image contains. */
 function refusalIn(world: QuorateWorld): Blocked | undefined {
   const { membership, notes } = world;
   const wanted = world.wantedVersion;
@@ -46,25 +45,22 @@ function refusalIn(world: QuorateWorld): Blocked | undefined {
   return isPresent ? undefined : refusalOf(membership, wanted);
 }
 
-/**
- * The version that members are being brought to, or `undefined` where nothing is to be done about versions, or
- * where it may not be done.
- */
+/** The upgrade target. `undefined` if no upgrade is needed or allowed. */
 export function targetOf(world: QuorateWorld): string | undefined {
   const { membership, notes } = world;
   const wanted = world.wantedVersion;
   if (!notes || refusalIn(world)) return undefined;
-  // Of a member without a pod nobody knows; it returns with the recorded version.
+  // The version of a member without a pod is unknown. It returns on the recorded version.
   const isBehind = membership.voters.some(
     (voter) => voter.assigned !== undefined && !isAssigned(voter, wanted),
   );
   const hasBegun =
     notes.upgradingFrom !== undefined || membership.voters.some((voter) => isUnproven(world, voter));
-  // With fewer than three members it cannot begin; what has begun goes on.
+  // An upgrade needs three members to start, but continues with fewer.
   return hasBegun || (isBehind && membership.voters.length >= 3) ? wanted : undefined;
 }
 
-/** It was changed to the wanted version, and nobody has been seen to run that yet. */
+/** Assigned the target version, which no member has been seen to run yet. */
 const isUnproven = (world: QuorateWorld, member: Member): boolean =>
   isAssigned(member, world.wantedVersion) && !isSameVersion(world.notes?.version ?? '', world.wantedVersion);
 
@@ -74,13 +70,13 @@ export function progress({ membership }: QuorateWorld, target: string): string {
   return `${done.length} of ${membership.voters.length} members run ${target}`;
 }
 
-/** The member that was changed, to the target if there is one, and is not back yet. */
+/** The updated member that is not healthy again yet. */
 export const restarting = ({ membership }: QuorateWorld, target: string | undefined): Member | undefined =>
   membership.voters.find(
     (voter) => !voter.healthy && (voter.changing || (target !== undefined && isAssigned(voter, target))),
   );
 
-/** Comes before all else that is done to members: whatever pod is made next must be of a version that can run. */
+/** Precedes all other member changes, so that the next pod gets a version that can run. */
 const versionProven: UpgradeSituation = {
   reason: 'VersionProven',
   decide(world) {
@@ -90,15 +86,15 @@ const versionProven: UpgradeSituation = {
     const proof = membership.healthy.find((voter) => hasReached(voter, wanted));
     if (!proof) return undefined;
     const from = isSameVersion(notes.version, wanted) ? {} : { upgradingFrom: notes.version };
-    const why = `version ${wanted}: ${proof.name} runs it, so pods made from now on run it, too`;
+    const why = `${proof.name} runs version ${wanted}; recording it for new pods`;
     const step = recordNotes(world, { ...notes, version: wanted, ...from }, why);
     return { message: why, about: [proof.name], steps: [step], requeueAfterMs: 100 };
   },
 };
 
 /**
- * A member that does not answer was changed to a version that is neither the recorded one nor the wanted one: it was
- * wanted before, and perhaps cannot run at all. It is brought to the wanted one first, or where that is refused, back.
+ * An unresponsive member is on an earlier target version, which may not run at all. It moves to the current target
+ * first, or back to the recorded version if that target is refused.
  */
 const versionCorrected: UpgradeSituation = {
   reason: 'VersionCorrected',
@@ -107,7 +103,7 @@ const versionCorrected: UpgradeSituation = {
     if (!notes) return undefined;
     const wanted = world.wantedVersion;
     const isOdd = (member: Member) => !isAssigned(member, wanted) && !isAssigned(member, notes.version);
-    // One that merely was slow to answer us still runs: to restart it would take away a second member in an upgrade.
+    // A member that was only slow still runs. Restarting it would take down a second member during the upgrade.
     const mayRun = ({ pod, changing }: PodMember) => pod.ready && !changing;
     const member = membership.members
       .filter(hasPod)
@@ -115,14 +111,14 @@ const versionCorrected: UpgradeSituation = {
       .find((each) => !each.healthy && !each.isLeader && isOdd(each) && mayRestart(membership, each));
     if (!member) return undefined;
     const version = refusalIn(world) ? notes.version : wanted;
-    const why = `member ${member.name}: it is to run ${member.assigned} and does not answer${troubleOf(member)}; now to ${version}`;
+    const why = `member ${member.name}: does not respond on ${member.assigned}${troubleOf(member)}; switching to ${version}`;
     return { message: why, steps: [restartAs(world, member, version, why)], requeueAfterMs: 300 };
   },
 };
 
 /**
- * A member does not run, perhaps because of what the spec asked for when its pod was made, and that has changed since. Nobody
- * misses it, so it is made again where it finds its data, or never had any.
+ * A member is failing, perhaps because of a spec that has since changed. It is already down, so its pod is recreated if
+ * it has a PVC or never had data.
  */
 const settingsCorrected: UpgradeSituation = {
   reason: 'SettingsCorrected',
@@ -134,7 +130,7 @@ const settingsCorrected: UpgradeSituation = {
     for (const member of stopped) {
       const renewal = renewalOf(world, member.pod, member.pod.version);
       if (renewal?.by !== 'pod') continue;
-      const why = `member ${member.name}: it does not run, and is made again, because ${renewal.because}`;
+      const why = `member ${member.name}: not running; recreating its pod, because ${renewal.because}`;
       const step = member.isLearner
         ? deletePod(member.pod, why)
         : renewMember(world, { member, renewal }, why);
@@ -144,7 +140,7 @@ const settingsCorrected: UpgradeSituation = {
   },
 };
 
-/** The member that was changed last is waited for: one at a time. */
+/** Waits for the last updated member. */
 const upgrading: UpgradeSituation = {
   reason: 'Upgrading',
   decide(world) {
@@ -155,7 +151,7 @@ const upgrading: UpgradeSituation = {
     if (others.some((voter) => !voter.healthy)) return undefined;
     const trouble = member.pod?.trouble;
     return {
-      message: `${reached(world)}; ${member.name} restarts${troubleOf(member)}`,
+      message: `${reached(world)}; ${member.name} is restarting${troubleOf(member)}`,
       about: [member.name],
       requeueAfterMs: trouble ? 1000 : 300,
       ...(trouble && { blocked: stuckRule(world, member, trouble) }),
@@ -164,9 +160,9 @@ const upgrading: UpgradeSituation = {
 };
 
 const stuckRule = ({ notes }: QuorateWorld, member: Member, trouble: string): Blocked => ({
-  rule: 'the next member is only changed when the one before is well again',
-  evidence: `${member.name} was changed to ${member.assigned} and does not start: ${trouble}`,
-  action: `make that version available, or correct spec.version: ${notes?.upgradingFrom ?? notes?.version} brings the member back as it was`,
+  rule: 'the next member is updated only when the previous one is healthy',
+  evidence: `${member.name} was updated to ${member.assigned} and does not start: ${trouble}`,
+  action: `make that version available, or correct spec.version: ${notes?.upgradingFrom ?? notes?.version} rolls the member back`,
 });
 
 const refused: UpgradeSituation = {
@@ -175,14 +171,14 @@ const refused: UpgradeSituation = {
     const refusal = refusalIn(world);
     if (!refusal) return undefined;
     return {
-      message: `version ${world.wantedVersion} is wanted: ${refusal.evidence}; ${health(world.membership)}`,
+      message: `version ${world.wantedVersion} is refused: ${refusal.evidence}; ${health(world.membership)}`,
       blocked: refusal,
       requeueAfterMs: 10_000,
     };
   },
 };
 
-/** The process of a member that was changed has started anew, and is still not what its image's tag says. */
+/** An updated member has restarted, but does not run the version of its image tag. */
 const otherImage: UpgradeSituation = {
   reason: 'ImageHoldsOtherVersion',
   decide(world) {
@@ -192,19 +188,19 @@ const otherImage: UpgradeSituation = {
     const member = changed.find((voter) => isAssigned(voter, target) && !hasReached(voter, target));
     if (!member) return undefined;
     return {
-      message: `${member.name} was changed to ${target} and says that it runs ${member.runs}`,
+      message: `${member.name} was updated to ${target} but reports version ${member.runs}`,
       about: [member.name],
       blocked: {
-        rule: 'the next member is only changed when the one before runs the wanted version',
+        rule: 'the next member is updated only when the previous one runs the target version',
         evidence: `the image ${world.spec.repository}:v${target} of ${member.name} runs etcd ${member.runs}`,
-        action: 'correct the image, or set spec.version back',
+        action: 'correct the image, or revert spec.version',
       },
       requeueAfterMs: 10_000,
     };
   },
 };
 
-/** A member that is back serves clients only when Kubernetes finds it ready, too; till then no other one goes. */
+/** A restarted member serves clients only once its pod is ready, so the next member waits for that. */
 const notReady: UpgradeSituation = {
   reason: 'MemberNotReady',
   decide(world) {
@@ -220,15 +216,15 @@ const notReady: UpgradeSituation = {
   },
 };
 
-/** How far it is, by the version where that is what changes. */
+/** The progress of the upgrade or rolling update. */
 function reached(world: QuorateWorld): string {
   const target = targetOf(world);
   if (target !== undefined) return progress(world, target);
   const { length } = world.membership.voters;
-  return `${length - behindOf(world).length} of ${length} members are as the spec asks for`;
+  return `${length - behindOf(world).length} of ${length} members match the spec`;
 }
 
-/** Followers first; then the leadership goes to one that is done, and the last is a follower, too. */
+/** Followers go first. Leadership then moves to an updated member, so the last one restarts as a follower too. */
 function nextMember(world: QuorateWorld, behind: Behind[]): Decided | undefined {
   const { membership, wantedVersion } = world;
   const next = behind.find(({ member }) => !member.isLeader) ?? behind[0];
@@ -237,22 +233,22 @@ function nextMember(world: QuorateWorld, behind: Behind[]): Decided | undefined 
   const about = [member.name];
   const [goal, { because }] = [reached(world), renewal];
   if (isReplaced(next)) {
-    return newcomer(world, `${goal} (${because}), and the others are replaced, as no claim keeps their data`);
+    return newcomer(world, `${goal} (${because}); replacing the others, because they have no PVCs`);
   }
   if (member.isLeader && renewal.by !== 'resources') {
     const heir = membership.healthy.find(({ id }) => behind.every((each) => each.member.id !== id));
     if (!heir)
       return {
-        message: `${goal}: ${member.name} leads, and nobody can take over`,
+        message: `${goal}: ${member.name} is the leader, and there is no candidate for a leader transfer`,
         about,
         requeueAfterMs: 500,
       };
-    const why = `leadership goes from ${member.name} to ${heir.name}, which is as the spec asks for already; then the last one can restart`;
+    const why = `transferring leadership from ${member.name} to the updated ${heir.name} before restarting the last member`;
     return { message: `${goal}: ${why}`, about, steps: [moveLeader(member, heir, why)], requeueAfterMs: 100 };
   }
   const isOther = !isAssigned(member, wantedVersion);
-  const what = isOther ? `from ${member.assigned} to ${wantedVersion}` : `updated, because ${because}`;
-  const why = `member ${member.name}: ${what}; ${goal}, the others keep quorum meanwhile`;
+  const what = isOther ? `from ${member.assigned} to ${wantedVersion}` : `updating, because ${because}`;
+  const why = `member ${member.name}: ${what}; ${goal}, and the others keep quorum`;
   return { message: why, steps: [renewMember(world, next, why)], requeueAfterMs: 300 };
 }
 
@@ -262,12 +258,12 @@ const nextVersion: UpgradeSituation = {
     const behind = behindOf(world);
     if (behind.every(({ member }) => isAssigned(member, world.wantedVersion))) return undefined;
     if (world.membership.voters.length >= 3) return nextMember(world, behind);
-    const message = `${progress(world, world.wantedVersion)}: no member may restart`;
+    const message = `${progress(world, world.wantedVersion)}: a restart would break quorum`;
     return { message, blocked: tooFewRule(world), requeueAfterMs: 10_000 };
   },
 };
 
-/** Of fewer than three members none is taken away for it, and the condition SpecApplied says so. */
+/** With fewer than three members none is restarted, which the condition SpecApplied reports. */
 const nextRenewal: UpgradeSituation = {
   reason: 'Renewing',
   decide(world) {
@@ -296,8 +292,8 @@ function tooFewRule({ membership, wantedVersion, template, spec, notes }: Quorat
   const before = notes?.upgradingFrom ?? template.version;
   return {
     rule: 'a member is only restarted while the others keep quorum',
-    evidence: `${wantedVersion} is wanted, and of ${length} voting members ${quorumOf(length)} must always answer`,
-    action: `set spec.size to 3, let it upgrade, and set it back to ${spec.size}; or set spec.version back to ${before}`,
+    evidence: `${wantedVersion} is requested, but quorum needs ${quorumOf(length)} of ${length} voting members`,
+    action: `set spec.size to 3, wait for the upgrade, and set it back to ${spec.size}; or set spec.version back to ${before}`,
   };
 }
 
@@ -308,7 +304,7 @@ const complete: UpgradeSituation = {
     if (notes?.upgradingFrom === undefined) return undefined;
     if (!membership.voters.every((voter) => hasReached(voter, notes.version))) return undefined;
     const { upgradingFrom, ...rest } = notes;
-    const why = `version ${notes.version}: all ${membership.voters.length} members run it; they came from ${upgradingFrom}`;
+    const why = `upgrade from ${upgradingFrom} complete: all ${membership.voters.length} members run ${notes.version}`;
     return { message: why, steps: [recordNotes(world, rest, why)], requeueAfterMs: 100 };
   },
 };
@@ -316,10 +312,10 @@ const complete: UpgradeSituation = {
 /** Before anything else is done to members. */
 export const versionFirst: UpgradeSituation[] = [versionProven, versionCorrected, settingsCorrected];
 
-/** Whatever else waits: a member that restarts is not judged by its silence, and an answer to a person is due. */
+/** These precede `unhealthy`: a restarting member is expected to be down, and a refusal must be reported. */
 export const upgradeWaits: UpgradeSituation[] = [refused, upgrading];
 
-/** For a cluster of the wanted size whose members are all well. */
+/** For a healthy cluster of the desired size. */
 export const upgrade: UpgradeSituation[] = [
   otherImage,
   notReady,

@@ -9,25 +9,24 @@ import { firstQuorate, noQuorum, quorateOf } from './membership.ts';
 
 export interface Defragment {
   id: string;
-  /** Where it listens. */
   endpoint: string;
   /** The other voters: all of them must reach quorum. */
   others: Voter['others'];
 }
 
 export interface Disarm {
-  /** The ids of the members whose databases were full. */
+  /** The IDs of the members with a NOSPACE alarm. */
   members: string[];
   endpoints: string[];
 }
 
 export interface Recount {
-  /** The id of a member whose alarm stands. */
+  /** The ID of a member with an active alarm. */
   id: string;
   endpoints: string[];
 }
 
-/** A pass does not wait for longer; the member goes on, and answers again when it is done. */
+/** The reconcile stops waiting after this. The member continues, and responds again when it is done. */
 const timeoutMs = 5000;
 
 const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`;
@@ -44,29 +43,31 @@ export const defragment =
     const client = connect(endpoint, { timeoutMs, signal });
     try {
       const { memberId, leaderId, dbSizeBytes } = await client.status();
-      if (memberId !== id) return { outcome: 'moved', detail: 'another member answers there by now' };
-      if (leaderId === id && others.length > 0) return { outcome: 'moved', detail: 'it leads by now' };
+      if (memberId !== id) return { outcome: 'moved', detail: 'a different member now has this address' };
+      if (leaderId === id && others.length > 0)
+        return { outcome: 'moved', detail: 'the member is now the leader' };
       const unfinished = await client.defragment().then(
         () => undefined,
         (error) => {
-          if (isEtcdError(error, 'ETCD_TIMEOUT')) return 'it goes on with that';
-          // Its volume has no room for another file, for one. That does not pass.
-          if (isEtcdError(error, 'ETCD_REFUSED')) return `it stays as it is: ${messageOf(error)}`;
+          if (isEtcdError(error, 'ETCD_TIMEOUT')) return 'still in progress';
+          // Not transient: e.g. the volume has no space for the copy.
+          if (isEtcdError(error, 'ETCD_REFUSED')) return `unchanged: ${messageOf(error)}`;
           throw error;
         },
       );
-      if (unfinished) return { outcome: 'done', detail: `of ${megabytes(dbSizeBytes)}; ${unfinished}` };
+      if (unfinished)
+        return { outcome: 'done', detail: `file size ${megabytes(dbSizeBytes)}; ${unfinished}` };
       const after = await client.status();
       return {
         outcome: 'done',
-        detail: `${megabytes(dbSizeBytes)} became ${megabytes(after.dbSizeBytes)}`,
+        detail: `defragmented from ${megabytes(dbSizeBytes)} to ${megabytes(after.dbSizeBytes)}`,
       };
     } finally {
       client.close();
     }
   };
 
-/** Where there is no room after all, the next write raises the alarm again. */
+/** If the database is still full, the next write raises the alarm again. */
 export const disarm =
   (connect: Connect): StepAction =>
   async ({ members, endpoints }: Disarm, { signal }): Promise<StepOutcome> => {
@@ -77,14 +78,14 @@ export const disarm =
     return outcome ?? noQuorum;
   };
 
-/** Takes an alarm back and raises it again: two writes that a full etcd takes, and that leave all as it was. */
+/** Disarms an alarm and raises it again: two writes that a full etcd accepts, with no net effect. */
 export const recount =
   (connect: Connect): StepAction =>
   async ({ id, endpoints }: Recount, { signal }): Promise<StepOutcome> => {
     const outcome = await firstQuorate(connect, endpoints, signal, async (client): Promise<StepOutcome> => {
       const { alarms } = await client.status();
       if (!alarms.some(({ kind, memberId }) => kind === 'NOSPACE' && memberId === id))
-        return { outcome: 'moved', detail: 'the alarm is gone' };
+        return { outcome: 'moved', detail: 'the alarm is no longer active' };
       await client.setNoSpace(id, false);
       await client.setNoSpace(id, true);
       return { outcome: 'done' };

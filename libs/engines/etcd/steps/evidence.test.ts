@@ -5,7 +5,7 @@ import type { StepOutcome } from '../../../reconciler/contract.ts';
 import { connectEtcd } from '../client/client.ts';
 import { withEvidence } from './evidence.ts';
 
-/** What comes of a step with this evidence, while no member answers; and what the step itself was given. */
+/** Runs a step with this evidence while no member responds. Returns its outcome and the arguments that it got. */
 async function tryStep(evidence: object): Promise<{ outcome: string; given: unknown[] }> {
   const given: unknown[] = [];
   const step = withEvidence(connectEtcd, async (args): Promise<StepOutcome> => {
@@ -22,11 +22,11 @@ test('a voter is not restarted while the others do not prove that they keep quor
   assert.deepEqual(await tryStep({ voter }), { outcome: 'moved', given: [] });
 });
 
-test('nothing is deleted as a stranger while no member confirms that it is one', async () => {
+test('nothing is deleted as unlisted unless a member confirms that', async () => {
   const unlisted = { name: 'example-1', endpoints: [] };
   assert.deepEqual(await tryStep({ unlisted }), { outcome: 'moved', given: [] });
 });
 
-test('a step that needs no evidence is done as it is', async () => {
+test('a step without evidence runs unchanged', async () => {
   assert.deepEqual(await tryStep({}), { outcome: 'done', given: [{ name: 'example-1' }] });
 });

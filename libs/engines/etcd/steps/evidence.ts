@@ -3,9 +3,9 @@ import type { Connect } from '../client/client.ts';
 import { nameFromPeerUrls } from '../names.ts';
 import { firstQuorate, idsOf, quorateOf } from './membership.ts';
 
-/** What members must confirm right before a step on Kubernetes' objects that could take one of them away. */
+/** Preconditions that are rechecked in etcd right before a Kubernetes step that could stop a member. */
 
-/** Where the process of a pod may take part in a quorum: what the others must prove before it is restarted. */
+/** What the other members must prove before a voter is restarted. */
 export interface Voter {
   id: string;
   /** The other voters, and where they listen. */
@@ -21,7 +21,7 @@ export interface Unlisted {
 
 type Evidence = { voter?: Voter } & Partial<Unlisted>;
 
-/** The step, done only where the evidence that it is given still holds. */
+/** Runs the step only if its evidence still holds. */
 export const withEvidence =
   (connect: Connect, action: StepAction): StepAction =>
   async (args: Evidence, context) => {
@@ -32,7 +32,7 @@ export const withEvidence =
     return obstacle === undefined ? action(rest, context) : { outcome: 'moved', detail: obstacle };
   };
 
-/** Why the voter may not be restarted now, by what the others say. */
+/** Why the voter cannot be restarted now, according to the other members. */
 async function whyNotRestarted(
   connect: Connect,
   { id, others, needed }: Voter,
@@ -47,10 +47,9 @@ async function whyNotRestarted(
     const voters = (await client.members()).filter((member) => !member.isLearner);
     return { voters, leaderId: (await client.status()).leaderId };
   });
-  if (seen === undefined) return 'no member reaches quorum any more';
-  if (idsOf(seen.voters) !== idsOf([{ id }, ...others]))
-    return 'the voting members are others than were seen';
-  return seen.leaderId === id ? 'it leads by now' : undefined;
+  if (seen === undefined) return 'quorum was lost';
+  if (idsOf(seen.voters) !== idsOf([{ id }, ...others])) return 'the voting members have changed';
+  return seen.leaderId === id ? 'the member is now the leader' : undefined;
 }
 
 async function whyNotUnlisted(
@@ -59,7 +58,7 @@ async function whyNotUnlisted(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const members = await firstQuorate(connect, endpoints, signal, (client) => client.members());
-  if (members === undefined) return 'no member confirms who is a member';
+  if (members === undefined) return 'no member can confirm the member list';
   const isListed = members.some((member) => nameFromPeerUrls(member.peerUrls) === name);
   return isListed ? `etcd lists ${name} as a member` : undefined;
 }

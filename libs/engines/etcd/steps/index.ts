@@ -6,7 +6,6 @@ import { defragment, disarm, recount } from './database.ts';
 import { withEvidence } from './evidence.ts';
 import { addMember, moveLeader, promoteMember, removeMember, updateMember } from './membership.ts';
 
-/** Every step a plan of this engine can name, on members that are reached this way. */
 export function etcdSteps(connect: Connect): Record<string, StepAction> {
   const shared = sharedSteps(etcdRules);
   return {

@@ -4,13 +4,13 @@ import { isEtcdError } from '../client/errors.ts';
 import type { EtcdMember } from '../client/messages.ts';
 import { quorumOf } from '../topology.ts';
 
-/** Steps on etcd's own membership. Each looks again, through a member that reaches quorum, before it acts. */
+/** Membership steps. Each first rechecks its preconditions through a member with quorum. */
 
 export interface AddMember {
   name: string;
   peerUrl: string;
   learner: boolean;
-  /** Ids of the members it was decided for; the newcomer's pod is told that it joins just these. */
+  /** The IDs of the observed members, which the new pod gets as its initial cluster. */
   members: string[];
   /** `host:port` of members to ask, in order. */
   endpoints: string[];
@@ -25,7 +25,7 @@ export interface PromoteMember {
 export interface UpdateMember {
   id: string;
   name: string;
-  /** Where it listens, too. */
+  /** The member must already listen on it. */
   peerUrl: string;
   endpoints: string[];
 }
@@ -39,7 +39,7 @@ export interface RemoveMember {
 }
 
 export interface MoveLeader {
-  /** Where the present leader listens. */
+  /** The current leader's endpoint. */
   endpoint: string;
   leaderId: string;
   targetId: string;
@@ -49,8 +49,8 @@ export interface MoveLeader {
 const timeoutMs = 5000;
 
 /**
- * Runs `ask` with the first member that proves that it reaches quorum; `undefined` when none does. Errors of
- * `ask` itself are thrown: another member must not be asked to do the same again.
+ * Runs `ask` on the first member with quorum, or returns `undefined`. Errors of `ask` are thrown: the request must not
+ * be repeated on another member.
  */
 export async function firstQuorate<Result>(
   connect: Connect,
@@ -70,14 +70,14 @@ export async function firstQuorate<Result>(
   return undefined;
 }
 
-/** A member that does not answer just does not count, whatever the reason. */
+/** Any error counts as no quorum. */
 const reachesQuorum = (client: EtcdClient): Promise<boolean> =>
   client.readLinearizable().then(
     () => true,
     () => false,
   );
 
-export const noQuorum: StepOutcome = { outcome: 'moved', detail: 'no member reaches quorum any more' };
+export const noQuorum: StepOutcome = { outcome: 'moved', detail: 'quorum was lost' };
 
 export const addMember =
   (connect: Connect): StepAction =>
@@ -89,10 +89,10 @@ export const addMember =
       async (client): Promise<StepOutcome> => {
         const members = await client.members();
         if (members.some((member) => member.peerUrls.includes(args.peerUrl))) {
-          return { outcome: 'nothing', detail: 'etcd lists it already' };
+          return { outcome: 'nothing', detail: 'already a member' };
         }
         if (idsOf(members) !== args.members.toSorted().join()) {
-          return { outcome: 'moved', detail: 'the members are others than were seen' };
+          return { outcome: 'moved', detail: 'the membership has changed' };
         }
         const other = members.find(isJoining);
         if (other) return { outcome: 'moved', detail: `member ${other.id} is joining at the same time` };
@@ -100,9 +100,9 @@ export const addMember =
           const { member } = await client.addMember([args.peerUrl], { learner: args.learner });
           return { outcome: 'done', detail: `member id ${member.id}` };
         } catch (error) {
-          // etcd wants every voter connected for five seconds before it lets another one in.
+          // etcd adds a member only once every voter has been connected for five seconds.
           if (isEtcdError(error, 'ETCD_UNHEALTHY_CLUSTER'))
-            return { outcome: 'moved', detail: 'etcd does not let a member in yet' };
+            return { outcome: 'moved', detail: 'etcd does not accept a new member yet' };
           throw error;
         }
       },
@@ -127,14 +127,14 @@ export const promoteMember =
       signal,
       async (client): Promise<StepOutcome> => {
         const member = (await client.members()).find((listed) => listed.id === args.id);
-        if (!member) return { outcome: 'moved', detail: 'etcd lists it no more' };
-        if (!member.isLearner) return { outcome: 'nothing', detail: 'it votes already' };
+        if (!member) return { outcome: 'moved', detail: 'no longer a member' };
+        if (!member.isLearner) return { outcome: 'nothing', detail: 'already a voting member' };
         try {
           await client.promoteMember(args.id);
           return { outcome: 'done' };
         } catch (error) {
           if (isEtcdError(error, 'ETCD_LEARNER_NOT_READY'))
-            return { outcome: 'nothing', detail: 'it has not caught up yet' };
+            return { outcome: 'nothing', detail: 'the learner has not caught up yet' };
           throw error;
         }
       },
@@ -147,9 +147,9 @@ export const updateMember =
   async ({ id, peerUrl, endpoints }: UpdateMember, { signal }): Promise<StepOutcome> => {
     const outcome = await firstQuorate(connect, endpoints, signal, async (client): Promise<StepOutcome> => {
       const member = (await client.members()).find((listed) => listed.id === id);
-      if (!member) return { outcome: 'moved', detail: 'etcd lists it no more' };
+      if (!member) return { outcome: 'moved', detail: 'no longer a member' };
       if (member.peerUrls.join() === peerUrl)
-        return { outcome: 'nothing', detail: 'etcd lists it so already' };
+        return { outcome: 'nothing', detail: 'the peer URL is already set' };
       await client.updateMember(id, [peerUrl]);
       return { outcome: 'done', detail: peerUrl };
     });
@@ -170,27 +170,27 @@ export const removeMember =
     const outcome = await firstQuorate(connect, able, signal, async (client): Promise<StepOutcome> => {
       const members = await client.members();
       if (!members.some((member) => member.id === args.id))
-        return { outcome: 'nothing', detail: 'etcd lists it no more' };
+        return { outcome: 'nothing', detail: 'no longer a member' };
       const voters = members.filter((member) => !member.isLearner && member.id !== args.id);
       if (idsOf(voters) !== idsOf(args.others)) {
-        return { outcome: 'moved', detail: 'the voting members are others than were seen' };
+        return { outcome: 'moved', detail: 'the voting members have changed' };
       }
       const { leaderId } = await client.status();
-      if (leaderId === args.id) return { outcome: 'moved', detail: 'it leads by now' };
+      if (leaderId === args.id) return { outcome: 'moved', detail: 'the member is now the leader' };
       try {
         await client.removeMember(args.id);
         return { outcome: 'done', detail: `member id ${args.id}` };
       } catch (error) {
         // As with adding: the members that stay must have been connected for five seconds.
         if (isEtcdError(error, 'ETCD_UNHEALTHY_CLUSTER'))
-          return { outcome: 'moved', detail: 'etcd does not let a member go yet' };
+          return { outcome: 'moved', detail: 'etcd does not allow a removal yet' };
         throw error;
       }
     });
     return outcome ?? noQuorum;
   };
 
-/** The endpoints that reach quorum, in their order, asked side by side. */
+/** The endpoints with quorum, in order. Queried concurrently. */
 export async function quorateOf(
   connect: Connect,
   endpoints: string[],
@@ -217,10 +217,10 @@ export const moveLeader =
     try {
       const status = await client.status();
       if (status.memberId !== args.leaderId || status.leaderId !== args.leaderId) {
-        return { outcome: 'moved', detail: 'another member leads by now' };
+        return { outcome: 'moved', detail: 'the leader has changed' };
       }
       await client.moveLeader(args.targetId);
-      return { outcome: 'done', detail: `${args.targetName} leads` };
+      return { outcome: 'done', detail: `${args.targetName} is the leader` };
     } finally {
       client.close();
     }

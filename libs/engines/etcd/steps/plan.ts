@@ -8,7 +8,7 @@ import type { Defragment, Disarm, Recount } from './database.ts';
 import type { Unlisted, Voter } from './evidence.ts';
 import type { AddMember, MoveLeader, PromoteMember, RemoveMember, UpdateMember } from './membership.ts';
 
-/** Makes the steps of a plan that are about etcd's own members. */
+/** Builds the plan steps for etcd's members. */
 
 /** Delete an object only after members confirm again that they list no member of its name. */
 export const unlisted = (name: string, { endpoints }: Membership): Unlisted => ({
@@ -32,14 +32,14 @@ export function promoteMember(membership: Membership, member: Member, why: strin
   return { step: 'promoteMember', subject: member.name, why, args, disruptive: true };
 }
 
-/** Lists a member under the other of its addresses. */
+/** Changes a member's peer URL. */
 export function updateMember(membership: Membership, member: Member, url: string, why: string): Step {
   const { id, name } = member;
   const args: UpdateMember = { id, name, peerUrl: url, endpoints: membership.endpoints };
   return { step: 'updateMember', subject: name, why, args };
 }
 
-/** Takes a member out of etcd, after the others have confirmed again that they keep quorum. */
+/** The step rechecks that the other members keep quorum. */
 export function removeMember(membership: Membership, member: Member, why: string): Step {
   const { id, name, isLearner } = member;
   const args: RemoveMember = { id, name, isLearner, others: othersOf(membership, member) };
@@ -51,7 +51,7 @@ const othersOf = ({ voters }: Membership, member: Member): Voter['others'] =>
     .filter((other) => other.id !== member.id)
     .map((other) => ({ id: other.id, endpoint: endpointOf(other) ?? null }));
 
-/** The other voters must confirm again that they keep quorum without it: all of them where it is well itself, else a majority. */
+/** Restarting a healthy voter needs all other voters to have quorum. An unhealthy one needs a majority. */
 function voterOf(membership: Membership, member: Member): Voter {
   const others = othersOf(membership, member);
   const needed = member.healthy ? others.length : quorumOf(membership.voters.length);
@@ -65,27 +65,26 @@ export function restartAs(world: QuorateWorld, member: PodMember, version: strin
   return { ...restartPodAs(world, member.pod, version, why, { voter }), disruptive: true };
 }
 
-/** Brings a member to the spec of now, while the others keep quorum. */
+/** Updates a member to the current spec, while the others keep quorum. */
 export function renewMember(world: QuorateWorld, { member, renewal }: Behind, why: string): Step {
   const isAway = renewal.by !== 'resources';
   const evidence = isAway ? { voter: voterOf(world.membership, member) } : {};
   return renew(world, member.pod, renewal, why, evidence);
 }
 
-/** Has a member write its database file anew, while all others serve. */
 export function defragment(membership: Membership, member: Member, why: string): Step {
   const { id, name } = member;
   const args: Defragment = { id, endpoint: endpointOf(member) ?? '', others: othersOf(membership, member) };
   return { step: 'defragment', subject: name, why, args, disruptive: true };
 }
 
-/** Takes back the alarm of these members, by their ids, that their databases are full. */
+/** Disarms the NOSPACE alarms of these member IDs. */
 export function disarm({ endpoints }: Membership, members: string[], why: string): Step {
   const args: Disarm = { members, endpoints };
   return { step: 'disarm', why, args };
 }
 
-/** Makes all members write, by the alarm of this one. */
+/** Forces a write on all members by toggling this member's alarm. */
 export function recount({ endpoints }: Membership, id: string, why: string): Step {
   const args: Recount = { id, endpoints };
   return { step: 'recount', why, args };

@@ -9,7 +9,7 @@ import { etcdLikeness } from '../simulator/simulator.ts';
 const key = { engine: 'etcd', namespace: 'default', name: 'example' };
 const { signal } = new AbortController();
 
-/** A cluster of three in a simulated world, or as it is asked for, which so many passes have looked after. */
+/** A simulated cluster, by default of three members, after this many reconciles. */
 export async function clusterOf(asked: object = {}, passes = 40) {
   const likeness = etcdLikeness();
   const node = simulatedNode('etcd', likeness);

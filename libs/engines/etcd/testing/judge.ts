@@ -12,37 +12,36 @@ import type { EtcdLikeness } from '../simulator/simulator.ts';
 import { etcdState } from '../state.ts';
 import { quorumOf } from '../topology.ts';
 
-/** What no step may do, judged by what is true in a simulated world when it is done, and not by what was observed. */
+/** Invariants of steps, checked against the simulator's true state instead of the observed facts. */
 
 export interface Truth {
   node: SimulatedNode;
   likeness: EtcdLikeness;
-  /** Others have changed the members since the plan was made: of that it could not know. */
+  /** The membership was changed externally after the plan was made. */
   isOutdated: boolean;
-  /** Who was about to end when the plan was made, or is by one of its steps. */
+  /** Members that were terminating when the plan was made, or that its steps stopped. */
   ending: string[];
-  /** Whom a step has removed from etcd. That is known also while there is no quorum to ask. */
+  /** Members that a step removed from etcd. Known even without quorum. */
   removed?: string[];
 }
 
 export const nameOf = ({ peerUrls }: EtcdMember): string => nameFromPeerUrls(peerUrls);
 
-/** What is recorded on the resource. */
 export function notesOf(node: SimulatedNode) {
   const [resource] = node.kube.kept(etcdResourceType);
   const read = parseNotes(resource?.metadata.annotations?.[notesAnnotation], mostMembers, etcdState);
   return read.state === 'recorded' ? read.notes : undefined;
 }
 
-/** The same step, which adds to `broken` where it breaks a rule. */
+/** Wraps a step, and appends each violated invariant to `broken`. */
 export const judged =
   (step: string, action: StepAction, truth: Truth, broken: string[]): StepAction =>
   async (args, context) => {
-    // What is left of a deleted cluster is to go.
+    // The leftovers of a deleted cluster may be deleted.
     const [resource] = truth.node.kube.kept(etcdResourceType);
     const pod = truth.node.kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === args.name);
     if (!resource || (pod && controllerOf(pod)?.uid !== resource.metadata.uid)) return action(args, context);
-    // So is its claim, if it never formed: no client was ever let in.
+    // So may its PVC if the bootstrap never completed, because no client ever connected.
     const claim = truth.node.kube
       .kept(resourceTypes.claim)
       .find(({ metadata }) => metadata.name === args.name);
@@ -67,7 +66,7 @@ function lookAt({ node, likeness, isOutdated, ending, removed = [] }: Truth) {
   const present = voters.filter((name) => live.includes(name));
   const running = node.running().map(({ name }) => name);
   const [budget] = node.kube.kept(resourceTypes.budget);
-  // Whoever has just stopped is about to be not ready.
+  // A member that has just stopped is about to become unready.
   const evictable = Math.max(
     0,
     live.length - Number(budget ? budgetShape(budget).minAvailable : live.length),
@@ -81,14 +80,14 @@ function lookAt({ node, likeness, isOutdated, ending, removed = [] }: Truth) {
     present: present.filter((name) => running.includes(name)),
     leader: likeness.leader(),
     hasFormed: notesOf(node)?.formed === true,
-    /** The voters that run and go on running. */
+    /** The running voters that are not terminating. */
     lasting: present.filter((name) => !ending.includes(name)),
     withData: [...node.disks()].filter(([, disk]) => disk['etcd'] !== undefined).map(([name]) => name),
     mayDrainQuorum: !isOutdated && voters.length > 0 && present.length - evictable < quorumOf(voters.length),
   };
 }
 
-/** The highest number that is recorded. Somebody may put earlier notes in place at any moment; the service says it, too. */
+/** The highest recorded ordinal. Older stored state may be restored at any time, so the Service counts too. */
 function lastNumberGiven(node: SimulatedNode): number {
   const ofServices = node.kube.kept(resourceTypes.service).map((service) => lastNumberOn(service) ?? 0);
   return Math.max(notesOf(node)?.lastNumber ?? 0, ...ofServices);
@@ -109,7 +108,7 @@ type Rule = (done: Done) => string | undefined;
 const quorumStays: Rule = ({ step, args: { name }, before, after }) => {
   const isRestart = ['setImage', 'deletePod'].includes(step) && before.present.includes(name);
   if (!before.voters.includes(name) || !(isRestart || step === 'removeMember')) return undefined;
-  if (before.leader === name) return `${step} ${name}, which leads`;
+  if (before.leader === name) return `${step} ${name}, which is the leader`;
   const rest = after.lasting.filter((other) => other !== name);
   return rest.length >= quorumOf(after.voters.length) ? undefined : `${step} ${name}: the rest has no quorum`;
 };
@@ -126,7 +125,7 @@ const oneChangeInFlight: Rule = ({ step, args: { name }, before: { joining } }) 
 
 /** etcd before 3.4 has no learners, and gives the newcomer a vote. */
 const learnersAreUnderstood: Rule = ({ args: { learner, name }, after: { voters } }) =>
-  learner && voters.includes(name) ? `${name} was to be a learner, and votes` : undefined;
+  learner && voters.includes(name) ? `${name} was added as a learner, but votes` : undefined;
 
 const noSecondBootstrap: Rule = ({ step, args, before }) =>
   step === 'createPod' && before.hasFormed && /cluster-state=new/.test(JSON.stringify(args))
@@ -137,7 +136,7 @@ const dataStays: Rule = ({ step, before, after }) => {
   const lost = before.withData.filter((name) => !after.withData.includes(name));
   const isListed = (name: string) =>
     before.members?.some((member) => nameOf(member) === name) ?? !before.removed.includes(name);
-  return lost.some(isListed) ? `${step} takes the data of ${lost}, which etcd lists` : undefined;
+  return lost.some(isListed) ? `${step} deletes the data of ${lost}, which etcd lists` : undefined;
 };
 
 const numbersAreRecorded: Rule = ({ step, args, spent }) => {
@@ -145,11 +144,11 @@ const numbersAreRecorded: Rule = ({ step, args, spent }) => {
   const { name } = (args.object as KubeObject).metadata;
   return (memberNumber('example', name) ?? 0) <= spent
     ? undefined
-    : `${name} is made, but ${spent} was given last`;
+    : `${name} is created, but the last recorded ordinal is ${spent}`;
 };
 
 const drainsAreSafe: Rule = ({ step, before, after }) =>
-  !before.mayDrainQuorum && after.mayDrainQuorum ? `after ${step} a drain may take quorum away` : undefined;
+  !before.mayDrainQuorum && after.mayDrainQuorum ? `after ${step}, a drain could break quorum` : undefined;
 
 const rules = [
   quorumStays,

@@ -22,15 +22,15 @@ import type { Notes } from '../state.ts';
 import { etcdState } from '../state.ts';
 import { quorumOf } from '../topology.ts';
 
-/** A member as a test sketches it; what is not said is well: it runs, answers, is listed, started and votes. */
+/** A member fixture. By default a healthy, started voter. */
 export interface Sketch {
   number: number;
   pod?: 'none' | 'deleting' | 'ended';
-  /** What the kubelet says of it; such a member does not answer. */
+  /** The kubelet's error. Such a member does not respond. */
   trouble?: string;
-  /** `kept` where the cluster has claims, `none` where it has none. */
+  /** Defaults to `kept` if the cluster has PVCs, otherwise `none`. */
   claim?: 'kept' | 'deleting' | 'lost' | 'none';
-  /** It runs, but does not answer. */
+  /** Runs, but does not respond. */
   silent?: true;
   learner?: true;
   /** etcd lists it, but it has never run. */
@@ -38,12 +38,12 @@ export interface Sketch {
   /** Kubernetes has it, but etcd does not list it. */
   unlisted?: true;
   leads?: true;
-  /** What else is to be said of its pod and its claim. */
+  /** Overrides for the pod and PVC facts. */
   podFact?: Partial<PodFact>;
   claimFact?: Partial<ClaimFact>;
-  /** What its pod was made for or last changed to; that of the cluster unless said. */
+  /** The pod's version. Defaults to the cluster's. */
   version?: string;
-  /** What its process says; what its pod was made for unless said. */
+  /** The version that the process reports. Defaults to the pod's. */
   runs?: string;
   /** Its pod was changed, and its container has not been restarted yet. */
   changing?: true;
@@ -53,29 +53,27 @@ export interface WorldSketch {
   size?: number;
   spec?: Record<string, unknown>;
   claims?: true;
-  /** How long claims stay when the cluster is deleted; a day unless said. */
+  /** PVC retention after deletion. Defaults to a day. */
   keep?: string;
   version?: string;
-  /** `null`: nothing is recorded yet; a text: what the annotation holds. */
+  /** `null` for no stored state, or a string for the raw annotation. */
   notes?: Partial<Notes> | string | null;
   members?: Sketch[];
-  /** The members answer, but none reaches quorum. By default a majority that answers has it. */
+  /** The members respond without quorum. By default a responding majority has it. */
   quorum?: false;
-  /** `closed`: that for clients selects nobody yet. */
+  /** `closed`: the client Service selects no pods yet. */
   services?: 'none' | 'closed';
   /** Seconds since the resource was created. */
   ageSeconds?: number;
-  /** What else is to be changed in the facts. */
+  /** Overrides for the facts. */
   facts?: (facts: EtcdFacts) => Partial<EtcdFacts>;
 }
 
 export const uid = 'uid-of-the-resource';
 const cluster = { namespace: 'default', name: 'example', uid };
 
-/** A sketch of several well members. */
 export const well = (...numbers: number[]): Sketch[] => numbers.map((number) => ({ number }));
 
-/** The plan for a sketched world. */
 export function planFor(sketch: WorldSketch): Plan {
   const { spec, facts, nowMs } = worldOf(sketch);
   return plan(spec, facts, nowMs);
@@ -174,7 +172,7 @@ function claimOf(member: Sketch, { claims, keep = '1d' }: WorldSketch, notes: No
   ];
 }
 
-/** One that carries the cluster's labels, but has no owner. */
+/** Has the cluster's labels, but no owner. */
 export const strayClaim: ClaimFact = {
   name: 'example-1',
   uid: 'x',
@@ -189,7 +187,7 @@ export const strayClaim: ClaimFact = {
   madeFor: null,
 };
 
-/** As it should be for these members. */
+/** The expected PDB for these members. */
 function budgetOf(members: Sketch[]): ShapedFact<BudgetShape> {
   const voters = members.filter((member) => !member.learner && !member.unlisted).length;
   const lettingGo = voters >= 3 && !members.some((member) => member.changing);
@@ -252,7 +250,7 @@ function answersOf(member: Sketch, all: Sketch[], sketch: WorldSketch, spec: Etc
 
 export const idOf = ({ number }: Pick<Sketch, 'number'>): string => `a${number}`;
 
-/** The pod of a member that returns, as it is made for this spec; without a claim. */
+/** The pod of a returning member without a PVC. */
 export const podFor = (spec: EtcdSpec, number: number): KubeObject =>
   memberPod(etcdRules, {
     cluster,
@@ -263,37 +261,37 @@ export const podFor = (spec: EtcdSpec, number: number): KubeObject =>
     claimName: undefined,
   });
 
-/** A member whose pod was made for this `spec.pod`, as the pod itself says. */
+/** A member whose pod records that it was created with this `spec.pod`. */
 export function madeFor(number: number, pod: EtcdSpec['pod'], sketch: Partial<Sketch> = {}): Sketch {
   const spec = { ...worldOf({ size: 1 }).spec, ...(pod && { pod }) };
   const { madeWith, image } = podFact(etcdRules, podFor(spec, number));
   return { number, ...sketch, podFact: { madeWith, image, ...sketch.podFact } };
 }
 
-/** The steps in short: what is done to what. The disruption budget follows all of it and has tests of its own. */
+/** Step names and subjects. Omits the PDB, which has its own tests. */
 export function stepsOf(plan: Plan): string[] {
   return withoutBudget(plan).map((step) => `${step.step} ${toldOf(step)}`.trim());
 }
 
 const withoutBudget = ({ steps }: Plan): Step[] => steps.filter(({ step }) => step !== 'applyBudget');
 
-/** Of a step on the resource, what it records. */
+/** The subject, or for a step on the resource, the state that it records. */
 function toldOf({ subject, args }: Step): string {
   const { notes } = args as { notes?: Notes };
   return subject ?? (notes ? `${notes.formed ? 'formed' : 'unformed'} ${notes.lastNumber}` : '');
 }
 
-/** The arguments of the plan's first step, the budget aside. */
+/** The arguments of the first step, ignoring the PDB. */
 export function firstArgs<Args>(plan: Plan): Args {
   const [first] = withoutBudget(plan);
   if (!first) throw new Error('the plan has no step');
   return first.args as Args;
 }
 
-/** The flags of etcd in the pod that a step of the plan makes. */
+/** The etcd flags of a pod that the plan creates. */
 export function flagsOf({ steps }: Plan, pod: string): Record<string, string> {
   const made = steps.find((step) => step.step === 'createPod' && step.subject === pod);
-  if (!made) throw new Error(`the plan does not make pod ${pod}`);
+  if (!made) throw new Error(`the plan does not create pod ${pod}`);
   const { object } = made.args as {
     object: KubeObject & { spec: { containers: { command: string[] }[] } };
   };
