@@ -38,10 +38,10 @@ export const withCurrentObjects = <Given extends ReadableKube | Kube>(kube: Give
 function ofResource(stored: Annotations): Annotations {
   const old = stored[identity];
   if (old === undefined) return stored;
-  // f25e926: the identity has a subset of the fields of the notes.
+  // f25e926: `quorate.io/identity` has a subset of the fields of `quorate.io/notes`.
   if (stored[notes] === undefined) return { ...stored, [notes]: old };
   const current = { ...stored };
-  // 69c6756e rebuilt the notes without the spent member numbers.
+  // 69c6756e rebuilt the state without the used member numbers.
   const [lastNumber, rebuilt] = [Number(fieldsOf(old)?.['lastNumber']), fieldsOf(stored[notes])];
   if (lastNumber > Number(rebuilt?.['lastNumber']))
     current[notes] = JSON.stringify({ ...rebuilt, lastNumber });
@@ -87,7 +87,10 @@ export function otherOwnersOf({ metadata }: KubeObject): OwnerReference[] | unde
   return others.length < ownerReferences.length ? others : undefined;
 }
 
-/** What to write beside new notes. A resource of f25e926 keeps its identity up to date, for its readers and for `helm rollback`. */
+/**
+ * Annotations to write with new state. A resource of f25e926 keeps `quorate.io/identity` current, for its readers and
+ * for `helm rollback`.
+ */
 export function besideNotes(resource: KubeObject | undefined, text: string): Annotations {
   const hasIdentity = resource?.metadata.annotations?.[identity] !== undefined;
   return { [formatAnnotation]: String(stateFormat), ...(hasIdentity && { [identity]: text }) };

@@ -70,7 +70,7 @@ describe('an unrelated Secret', () => {
       });
 });
 
-/** As Velero leaves it before the resource is back: all objects have other uids than were noted, and no owners. */
+/** As Velero leaves it before the resource is back: all objects have new uids, and no owners. */
 function restoreNamespace({ engine, node: { kube } }: SimulatedCluster): () => void {
   const type = resourceTypeOf(engine.resource);
   const [resource = assert.fail()] = kube.kept(type);

@@ -12,7 +12,7 @@ const backup = { schedule: '0 3 * * *', to: { claim: { name: 'backups' } } };
 const commands = { save: ['save'], load: ['load'] };
 const nowMs = Date.parse('2026-12-24T12:00:00Z');
 
-/** Without a pass at that time, nobody asks for the backup. */
+/** The backup needs a reconcile at that time. */
 for (const engine of engines.filter(({ example }) => example)) {
   const { name, resource, example } = engine;
   const object = parse(readFileSync(`deploy/examples/${example?.file}`, 'utf8')) as KubeObject;

@@ -29,7 +29,7 @@ function warn({ node }: SimulatedCluster, about: KubeObject, reason: string, mes
   });
 }
 
-/** The simulated kubelet would mend what the test has broken. */
+/** The simulated kubelet would repair what the test has broken. */
 function frozenPass(cluster: SimulatedCluster): Promise<Plan> {
   cluster.node.tick = () => undefined;
   return cluster.pass();

@@ -5,7 +5,7 @@
 export interface Entry {
   /** `true`: the same call may succeed later without anybody changing anything. */
   retryable: boolean;
-  /** One sentence for the person who reads the log: what happened. */
+  /** What happened, in one sentence. */
   message: string;
   /** One sentence: what to do about it. */
   help: string;
@@ -309,7 +309,7 @@ export const isError = (error: unknown, code: ErrorCode): error is QuorateError 
 const hasCode = (error: unknown, code: string): error is QuorateError =>
   error instanceof QuorateError && error.code === code;
 
-/** Makes the errors of a database from a catalogue of its own, and tells them apart. */
+/** Creates and recognizes the errors of a database's own catalogue. */
 export const errorsOf = <Code extends string>(entries: Record<Code, Entry>) => ({
   make: (code: Code, detail: string, fields: Record<string, unknown> = {}, cause?: unknown): QuorateError =>
     new QuorateError(code, detail, fields, cause, entries[code]),
@@ -322,7 +322,7 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Anything thrown, as a record keeps it. What is not of the catalogue may pass, so it counts as retryable. */
+/** An error as a record stores it. An unknown error may be transient, so it counts as retryable. */
 export function describeError(error: unknown): { code: string; message: string; retryable: boolean } {
   if (error instanceof QuorateError)
     return { code: error.code, message: error.message, retryable: error.retryable };

@@ -6,7 +6,7 @@ import { createPause, retryAfterSecondsOf } from './pause.ts';
 test('the longest Retry-After applies, capped at a minute', async () => {
   let nowMs = 0;
   const pause = createPause(() => nowMs);
-  /** How many seconds it lasts from now on, as it says to whoever cannot wait; 0 where it is over. */
+  /** The remaining seconds, as KUBE_BUSY reports them, or 0. */
   const leftSeconds = async () => {
     try {
       await pause.end('GET /a', 0, new AbortController().signal);

@@ -29,7 +29,7 @@ async function requestsTo(
   return openRequests(source, { userAgent: 'test', timeoutMs });
 }
 
-/** An API that gives these replies, one after the other, and is well from then on. */
+/** An API server that gives these responses in order, and then succeeds. */
 async function startApi(
   t: TestContext,
   timeoutMs: number,

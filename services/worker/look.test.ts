@@ -14,7 +14,7 @@ const looks = createLooks({
   random: () => 0,
 });
 
-/** The next look, with the note as Redis keeps it. */
+/** The next poll, with the baseline as Redis stores it. */
 const later = ({ look }: Ending, by = engine) => {
   state.nowMs += look?.everyMs ?? 0;
   return looks.look(by, JSON.parse(JSON.stringify(look?.note)), signal);

@@ -27,7 +27,7 @@ const pass = (id: string, seen: number, name = 'a'): Decision =>
 
 const held = new AbortController().signal;
 
-/** Sends as a pass does that nobody waits for. */
+/** Sends without waiting for the result. */
 const send = (outbox: Outbox, decision: Decision, name = 'a') =>
   void outbox.send({ ...key, name }, decision, held);
 
@@ -125,7 +125,7 @@ test('clusters are sent concurrently, with one record in flight each', async () 
 
 test('a reconcile learns whether its record was stored in time, and a late record triggers another', async () => {
   const nats = bus();
-  /** What was stored when a cluster was woken. */
+  /** What was stored at each requeue. */
   const woken = new Map<string, string[]>();
   const wake = async (each: string) => void woken.set(each, [...nats.stored]);
   const outbox = openOutbox(nats, wake, createTestLog());

@@ -36,7 +36,7 @@ const engine = withPresets({
 
 const small = { values: { members: 1, storage: { size: '1Gi' } }, limits: { members: { max: 4 } } };
 
-/** A cluster with the defaults that an API server gives it. Every pass is replayed, too. */
+/** A cluster with the API server's defaults. Every reconcile is also replayed. */
 function clusterWith(spec: object, metadata: Partial<ObjectMeta> = {}) {
   const kube = createMemoryKube();
   const key = { engine: 'toy', namespace: 'team', name: 'shop' };

@@ -42,7 +42,7 @@ export const presetResource = {
   shortNames: [],
   description: 'Defaults and limits for the clusters in the same namespace that reference it in spec.preset.',
   spec: presetSpec,
-  status: observedStatus('Available: clusters can take it.').extend({
+  status: observedStatus('Available: clusters can use it.').extend({
     phase: z.enum(['Valid', 'Invalid']).optional().describe('Whether the Preset is valid for its kind.'),
   }),
   printerColumns: [

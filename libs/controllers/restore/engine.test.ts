@@ -33,7 +33,7 @@ function kubeWithRestores() {
       spec,
       metadata: { namespace, name: of, uid: of, creationTimestamp: createdAt },
     });
-  /** One pass of this restore. Answers its reason; `steps` is how many are done before the worker ends. */
+  /** One reconcile of this Restore. Returns its reason. The worker dies after `steps` steps. */
   async function pass(of: string, steps = Number.POSITIVE_INFINITY): Promise<string> {
     const terminated = { exitCode: 0, message: '{"isWhole":true}', finishedAt: new Date(0).toISOString() };
     const status = { phase: 'Succeeded', containerStatuses: [{ name: 'backup', state: { terminated } }] };
@@ -78,7 +78,7 @@ test('two in-place restores of a cluster each run at most once, and the later on
     assert.equal(begun.at(-1), 'of/late');
     assert.equal(new Set(begun).size, begun.length, begun.join());
     assert.deepEqual(reasons, { early: 'Superseded', late: 'Beginning' });
-    // Also when the cluster is gone, it does not begin with the earlier one.
+    // The earlier backup is not restored even after the cluster is deleted.
     kube.remove(type, kube.kept(type)[0] as KubeObject);
     assert.equal(await pass('early'), 'Superseded');
   }

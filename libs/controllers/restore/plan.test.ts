@@ -113,7 +113,7 @@ test('a cluster is created for PITR only if the archive covers the target time',
 });
 
 test('an existing cluster is overwritten only on request, and only if its PVCs can be retained', () => {
-  // Both are over, so neither strikes weeks later, when the cluster serves nobody for a moment.
+  // Both are final, so neither runs weeks later during a brief outage.
   assert.deepEqual(planFor({}, { replace: false }), ['ClusterExists', 'recordNotes']);
   assert.deepEqual(planFor({ mayEnd: false }), ['NoClaims', 'recordNotes']);
   assert.deepEqual(planFor({ isDeleting: true }, { replace: false }), ['ClusterEnding']);

@@ -26,10 +26,10 @@ const apiVersion = 'quorate.io/v1alpha1';
 const minuteMs = 60_000;
 const holding = (type: string): Condition => ({ type, status: 'True', reason: type, message: 'so it is' });
 
-/** Ten clusters `c0` to `c9` of version 1, whose status the test writes. Every pass of the upgrade is replayed, too. */
+/** Ten clusters `c0` to `c9` on version 1, whose status the test writes. Every reconcile is also replayed. */
 function upgradeOf(asked: object = {}) {
   const kube = createMemoryKube();
-  /** Who does not serve, whatever its status says. */
+  /** The unavailable clusters, regardless of their status. */
   const down = new Set<string>();
   const database: Engine<z.infer<typeof spec>, { isDown: boolean; isHalfway?: true }> = {
     name: 'toy',
@@ -111,7 +111,7 @@ function upgradeOf(asked: object = {}) {
     pass,
     upgraded,
     edit: (patch: object) => kube.patch(upgradeType, 'team', 'up', { spec: patch }),
-    /** Lets time pass, then passes until nothing is left to do. Returns how it stands, and how many have version 2. */
+    /** Advances time, and reconciles until idle. Returns the state and the number of clusters on version 2. */
     async after(minutes = 0): Promise<string> {
       nowMs += minutes * minuteMs;
       for (let turn = 0; turn < 10; turn++) {
@@ -126,7 +126,7 @@ function upgradeOf(asked: object = {}) {
   };
 }
 
-/** The same, when the first cluster has just turned out well. */
+/** The same, after the first cluster has become healthy. */
 async function afterFirst() {
   const upgrade = upgradeOf();
   assert.match(await upgrade.after(), /^1 Waiting: waiting for team\/c0: it runs 1/);

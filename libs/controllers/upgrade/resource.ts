@@ -61,7 +61,7 @@ export const upgradeResource = {
   shortNames: [],
   description: 'Upgrades clusters of one kind to another version, in waves. It stops at the first failure.',
   spec: upgradeSpec,
-  status: observedStatus('Complete: all have the new version, and were well with it.').extend({
+  status: observedStatus('Complete: all clusters are healthy on the new version.').extend({
     state: z.enum(states).optional().describe('State of the Upgrade. Stopped and Complete are final.'),
     wave: z.string().optional().describe('Most recently started wave, e.g. "2 of 4".'),
     upgraded: z

@@ -47,9 +47,7 @@ export const backupResource = {
   shortNames: [],
   description: 'A backup of a cluster. It runs once, when the resource is created.',
   spec: backupSpec,
-  status: observedStatus(
-    'Complete (it was kept, and read back) or Failed (it will not be tried again).',
-  ).extend({
+  status: observedStatus('Complete (stored and verified) or Failed (not retried).').extend({
     state: z.enum(states).optional().describe('State of the backup.'),
     size: z.string().optional().describe('Size written so far, or the total once complete.'),
     sizeBytes: z.number().int().optional().describe('Size in bytes.'),

@@ -84,7 +84,7 @@ export const restoreResource = {
   description: 'Restores a backup into a cluster.',
   spec: restoreSpec,
   status: observedStatus(
-    'Complete (the cluster serves the data of the backup). It is False for good where the state is Failed.',
+    'Complete: the cluster serves the restored data. It stays False if the state is Failed.',
   ).extend({
     state: z.enum(states).optional().describe('State of the restore.'),
   }),

@@ -10,7 +10,7 @@ import { observe } from './observe.ts';
 
 const key = { engine: 'db', namespace: 'default', name: 'example' };
 
-/** What is observed of three members with claims, after somebody has changed their objects. */
+/** The facts of three members with PVCs, after an external change of their objects. */
 function observed(change: (object: KubeObject) => KubeObject) {
   const kube = createMemoryKube();
   const notes = formatNotes({ seeds: 3, lastNumber: 3, formed: true, version: '1.0.0' });
@@ -30,7 +30,7 @@ function observed(change: (object: KubeObject) => KubeObject) {
   return observe(rules, questions, { key, kube, resource, signal: new AbortController().signal });
 }
 
-/** What somebody does who changes a label of all objects that `which` picks. */
+/** Changes a label of all objects that `which` selects. */
 const relabelled =
   (label: string, which: (object: KubeObject) => boolean) =>
   (object: KubeObject): KubeObject => {

@@ -10,7 +10,7 @@ import { correcting, renewing, starting, waiting } from './ordered-set.ts';
 
 const spec = { version: '1.0.0', pod: {}, claim: {} };
 
-/** Three members are wanted. The first has begun and is not ready; these have their claims. */
+/** Three members are wanted. The first has started and is not ready. These have PVCs. */
 function beginning(claims: number[] = []): World {
   const first: PodFact = podFact(rules, podOf(1, spec));
   const kept = claims.flatMap((number) => {

@@ -20,7 +20,7 @@ const contextOf = (kube: MemoryKube) => ({
   signal: new AbortController().signal,
 });
 
-/** As if somebody else had made the object. */
+/** Makes it an unrelated object. */
 const foreign = <Thing extends { metadata: object }>(object: Thing): Thing => ({
   ...object,
   metadata: { ...object.metadata, labels: {}, ownerReferences: [] },

@@ -14,7 +14,7 @@ const key = { engine: 'db', namespace: cluster.namespace, name: cluster.name };
 const { signal } = new AbortController();
 const spec = { version: '1.0.0', pod: {}, claim: {} };
 
-/** One claim in a Kubernetes, what is seen of it, and how steps are done there. */
+/** One PVC, its facts, and a way to run steps on it. */
 function claimed() {
   const kube = createMemoryKube();
   const claim = memberClaim(rules, cluster, rules.template(spec), 1);

@@ -44,7 +44,7 @@ async function assertSpared(story: Story): Promise<void> {
     story.skip(days * dayMs);
     await liveWithout(lost.metadata.name, story, 20);
   }
-  // Nobody tells any more whom the others can spare.
+  // No member reports any more which members quorum can spare.
   for (const process of story.node.running()) process.hiddenTicks = Number.POSITIVE_INFINITY;
   await liveWithout(lost.metadata.name, story, 20);
   const left = story.pods().filter(({ metadata }) => metadata.name !== lost.metadata.name);
@@ -54,7 +54,7 @@ async function assertSpared(story: Story): Promise<void> {
   );
 }
 
-/** Members whose certificates have ended get another one, though nobody reaches them. */
+/** Members with expired certificates get new ones, although they are unreachable. */
 async function assertRenewedLate(story: Story): Promise<void> {
   const [before] = read(story);
   const old = story.node.running();
@@ -67,7 +67,7 @@ async function assertRenewedLate(story: Story): Promise<void> {
   await story.settle();
 }
 
-/** What holds for databases whose members restart for a new certificate, of a story of three that speak TLS. */
+/** Shared tests for databases that restart for a new certificate. They take a cluster of three with TLS. */
 export const renewals: Record<string, (story: Story) => Promise<void>> = {
   'members restart for a new certificate in time, even if one member never starts': assertRenewedInTime,
   'a member that quorum needs does not restart for a new certificate': assertSpared,

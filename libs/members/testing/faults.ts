@@ -14,7 +14,7 @@ export interface Moment {
   ticks: number;
 }
 
-/** The cluster of all stories. */
+/** The cluster of all histories. */
 export const key: ClusterKey = { engine: '', namespace: 'default', name: 'example' };
 const ownKinds = [resourceTypes.pod, resourceTypes.claim, resourceTypes.service, resourceTypes.budget];
 
@@ -32,7 +32,7 @@ export const disturbances: Record<string, (node: SimulatedNode, moment: Moment) 
     if (process) process.hiddenTicks = ticks;
   },
   podDeleted: (node, { pick }) => markDeleted(chosen(node.kube.kept(resourceTypes.pod), pick)),
-  /** A drain of its node, which asks the disruption budget. */
+  /** A drain of its node, which honours the PDB. */
   podDrained(node, { pick }) {
     const pod = chosen(node.kube.kept(resourceTypes.pod), pick);
     if (pod && evictable(node, pod) > 0) markDeleted(pod);
@@ -97,7 +97,7 @@ export function drain(node: SimulatedNode, name: string): boolean {
   return there.length === 0;
 }
 
-/** How many pods the disruption budget of this one lets a drain take; none where there is no budget. */
+/** How many evictions this pod's PDB allows. 0 without a PDB. */
 function evictable({ kube }: SimulatedNode, pod: KubeObject): number {
   const groupOf = ({ metadata }: KubeObject) => metadata.annotations?.[labels.group];
   const budgets = kube.kept(resourceTypes.budget);

@@ -20,19 +20,19 @@ import {
 } from './faults.ts';
 import type { Stories, Story } from './random-histories.ts';
 
-/** Tells one story: lets things happen to a cluster in a simulated world, and runs its passes. */
+/** Runs one history: injects faults into a simulated cluster, and reconciles it. */
 
 /** The resource is deleted and applied again. */
 export const undone = 'deletedAndAppliedAgain';
 export const forgotten = 'deletedForGood';
 export const replaced = 'replacementRequested';
 
-/** So many passes, with time between them, are enough to reach any goal. */
+/** This many reconciles are enough to reach any goal. */
 const passesToGoal = 200;
 /** What is lost for good, and blocked for longer than any plan waits, stays so. */
 const passesToGiveUp = 50;
 
-/** Of so many passes, one is looked into, which costs more than to tell it. */
+/** Only one in this many reconciles gets the expensive checks. */
 const passesPerLook = 10;
 
 const death = new Error('its worker has died');
@@ -98,7 +98,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
   /** Deleted by mistake, and applied again after a while, whatever was done by then: its data is there. */
   async undo(ticks: number): Promise<void> {
     const { kube } = this.story.node;
-    // Before it has formed, nobody was promised anything.
+    // No write is acknowledged before the bootstrap.
     const claims = kube
       .kept(resourceTypes.claim)
       .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
@@ -118,14 +118,14 @@ export class Teller<Spec, Told extends Story<Spec>> {
     this.apply(isUsed ? {} : this.story.annotations);
   }
 
-  /** Deleted for good: nothing of it is left, and it begins again without its data. */
+  /** Deleted permanently, so it restarts without its data. */
   async forget(): Promise<void> {
     const { kube } = this.story.node;
     const { spec } = this;
     this.spec = { ...spec, storage: { ...(spec as { storage?: object }).storage, keepAfterDelete: 0 } };
     for (const resource of kube.kept(resourceTypeOf(this.story.engine.resource)))
       resource['spec'] = structuredClone(this.spec);
-    // Pods of an earlier cluster may still be ending, and claims may change just when a pass notes that on them.
+    // Pods of an earlier cluster may still be terminating, and PVCs may change while a reconcile annotates them.
     await this.live(6);
     this.delete();
     await this.live(10);
@@ -156,8 +156,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
       await this.pass({ meanwhile: () => this.happen({ ...moment, what: surprise ?? '' }) });
     } else {
       await this.happen(moment);
-      // An object without its labels is found by the name that it should have: the event of it wakes a pass, before
-      // anybody has changed what should be there.
+      // An object without its labels is found by name. Its event triggers a reconcile before the spec changes again.
       if (what === 'labelsTakenOff') await this.pass();
     }
     this.assertNone(this.story.violations());
@@ -197,7 +196,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
     });
   }
 
-  /** One pass, with the real observation and the real steps. */
+  /** One reconcile, with the real observation and steps. */
   async pass({
     steps = Number.POSITIVE_INFINITY,
     writes = Number.POSITIVE_INFINITY,
@@ -234,7 +233,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
       assert.ok(action, `there is no step ${step}`);
       const others = ending.filter((name) => name !== subject);
       const takesAway = disruptive.length > 0 && ['setImage', 'resizePod', 'deletePod'].includes(step);
-      // Who is found not to be ready does not hold up its own correction.
+      // An unready member does not block its own correction.
       const isServing = kube
         .kept(resourceTypes.pod)
         .some((pod) => pod.metadata.name === subject && isReady(pod));
@@ -242,7 +241,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
         this.fail(`${subject} is disrupted while ${others.join(', ')} terminates`);
       const before = node.ending();
       const done = action(args, { key: ownKey, kube: mortal, signal });
-      // What has happened meanwhile may fail a step, and that ends the pass.
+      // A concurrent fault may fail a step, which ends the reconcile.
       const { outcome, detail = '' } = await done.catch((error: unknown) => {
         if (error !== death && !(meanwhile && error instanceof QuorateError))
           this.fail(`${step} ${subject ?? ''} has failed: ${messageOf(error)}`);
@@ -267,7 +266,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
     for (let count = 0, blocked = 0; count < passesToGoal; count++) {
       node.tick();
       const plan = await this.pass();
-      // What a pass does wakes the next one, which may look before the kubelet has.
+      // A reconcile's writes trigger the next one, which may run before the kubelet reacts.
       if (plan.steps.some(({ disruptive }) => disruptive)) await this.pass();
       this.assertNone(violations());
       if (plan.steps.length === 0 && isAtGoal(this.spec, plan)) return this.assertBound();
@@ -280,7 +279,7 @@ export class Teller<Spec, Told extends Story<Spec>> {
     }
   }
 
-  /** Whoever gives one image and then another, and then that one again, never ends. */
+  /** Alternating between two images would never end. */
   noteImage(given: string): void {
     if (this.images.has(given)) this.fail(`${given} again, without a request`);
     this.images.add(given);

@@ -7,9 +7,9 @@ import { forgotten, replaced, Teller, undone } from './history-runner.ts';
 import { addNodes, survivesAsForecast } from './node-loss.ts';
 
 /**
- * Random histories of a cluster in a simulated world: things happen, time passes, and passes run with the engine's real
- * observation, plan and steps, some of them not to their end. Whatever the story, no rule may be broken; and when it is
- * over, the cluster must become what its spec asks for, or say what stands in the way and touch nothing.
+ * Property-based tests of a simulated cluster. Faults and edits are mixed with reconciles that use the engine's real
+ * code, some of them interrupted. No invariant may be broken. At the end, the cluster must match its spec, or be
+ * Blocked and take no step.
  */
 export interface Story<Spec> {
   engine: Engine;
@@ -21,14 +21,17 @@ export interface Story<Spec> {
   violations(): string[];
   /** Whether the cluster is as its spec asks for it, in the words of the database; or as near as this plan lets it come. */
   isAtGoal(spec: Spec, plan: Plan): boolean;
-  /** Whether all that the database needs to serve is still there: then nothing may block it. If absent, nobody can tell. */
+  /**
+   * Whether the database still has all that it needs to serve, in which case it must not be Blocked. If absent, that is
+   * unknown.
+   */
   isRecoverable?(): boolean;
   /** What no replacement of a member may make false. If absent, `isRecoverable`. */
   hasAllData?(): boolean;
 }
 
 export interface Stories<Spec, Told extends Story<Spec> = Story<Spec>> {
-  /** How a test file runs its own stories again. */
+  /** The test file, for the rerun command. */
   file: string;
   begin(spec: Spec): Told;
   spec: fc.Arbitrary<Spec>;
@@ -36,7 +39,7 @@ export interface Stories<Spec, Told extends Story<Spec> = Story<Spec>> {
   edits: Record<string, (spec: Spec, pick: number) => Spec>;
   /** Whether a cluster of this spec has nothing that outlives it. */
   isLostWhenDeleted?(spec: Spec): boolean;
-  /** What tells whether data was lost understands that it was deleted for good. */
+  /** The data loss check understands a permanent deletion. */
   mayBeginEmpty?: true;
   /** Things also happen between a plan and its steps. */
   hasSurprises?: true;
@@ -44,7 +47,7 @@ export interface Stories<Spec, Told extends Story<Spec> = Story<Spec>> {
   disturbances?: Record<string, (story: Told, pick: number) => void | Promise<void>>;
 }
 
-/** Tells stories until one breaks a rule or does not come to its end; says then how it is told again. */
+/** Runs histories until one breaks an invariant or does not converge, and then prints its rerun command. */
 export async function tellStories<Spec, Told extends Story<Spec>>(
   stories: Stories<Spec, Told>,
   defaultRuns: number,
@@ -74,7 +77,7 @@ export async function tellStories<Spec, Told extends Story<Spec>>(
   const story = fc.record({
     spec: stories.spec,
     hasLocalVolumes: fc.boolean(),
-    /** Ticks and passes before anything is disturbed. */
+    /** Ticks and reconciles before the first fault. */
     head: fc.integer({ min: 0, max: 20 }),
     moments: fc.array(moment, { maxLength: 60, size: 'max' }),
   });

@@ -1,6 +1,5 @@
 import { formatOrigin, type Origin, originAnnotation } from '../backup/origin.ts';
 
-/** The backup that such a cluster begins with. */
 export const origin: Origin = {
   to: { claim: { name: 'backups' } },
   restore: 'restored',
@@ -10,5 +9,5 @@ export const origin: Origin = {
   image: 'quorate:1',
 };
 
-/** What the resource of a cluster has that begins with a backup. */
+/** The annotations of a cluster that is restored from that backup. */
 export const restoredFrom = { [originAnnotation]: formatOrigin(origin) };

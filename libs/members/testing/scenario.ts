@@ -9,7 +9,7 @@ import { collectGarbage } from './faults.ts';
 
 const [namespace, name] = ['default', 'example'];
 
-/** One story of a cluster in a simulated world, told pass by pass. */
+/** A simulated cluster that a test drives one reconcile at a time. */
 export function storyWith(engine: Engine, node: SimulatedNode, spec: object) {
   const { kube } = node;
   const { signal } = new AbortController();
@@ -42,7 +42,7 @@ export function storyWith(engine: Engine, node: SimulatedNode, spec: object) {
     edit(change: object): void {
       for (const resource of kube.kept(type)) Object.assign(resource['spec'] as object, change);
     },
-    /** Somebody deletes the resource, and applies it again when its pods are gone. */
+    /** Deletes the resource, and applies it again when its pods are gone. */
     async undo(): Promise<void> {
       const [resource] = kube.kept(type);
       assert.ok(resource);

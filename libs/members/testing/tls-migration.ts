@@ -7,7 +7,7 @@ import type { storyWith } from './scenario.ts';
 /** So long applications have at least, in milliseconds. */
 const leastMs = 100_000;
 
-/** Turns a cluster to TLS and back. No member may refuse clients that come as applications were told to until just before. */
+/** Enables and disables TLS. No member may reject a client that follows the previous binding Secret. */
 export async function assertInTime(story: ReturnType<typeof storyWith>): Promise<void> {
   const isToldTls = () => 'ca.crt' in entriesOf(story.secret('example-app'));
   for (const isTls of [true, false]) {

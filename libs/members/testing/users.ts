@@ -29,6 +29,6 @@ export function putSecrets(kube: MemoryKube): void {
     });
 }
 
-/** These may come, and nobody else. */
+/** Exactly these users can log in. */
 export const hasUsers = ({ users }: AccessFact, { users: asked = [] }: Asked): boolean =>
   isDeepStrictEqual(Object.keys(users).sort(), asked.map(({ name }) => name).sort());

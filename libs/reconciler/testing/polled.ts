@@ -2,15 +2,15 @@ import { z } from 'zod';
 import type { Engine, Plan } from '../contract.ts';
 import { type Decision, decisionFormat } from '../decision.ts';
 
-/** An engine whose members say what a test lets them say, and the records of its passes, for tests of looks. */
+/** An engine with scripted members, and its records, for tests of health polls. */
 
 export interface Facts {
   members: Record<string, string>;
   /** Something is due then. */
   dueAtMs?: number;
-  /** When the next pass or look is due, in milliseconds. */
+  /** When the next reconcile or poll is due. */
   everyMs?: number;
-  /** There is something that only a pass can see. */
+  /** Something is visible only to a reconcile. */
   hidden?: true;
 }
 
@@ -59,7 +59,7 @@ export const engine: Engine = {
 
 export const calm = { a: 'leads', b: 'follows' };
 
-/** The record of a pass that found these facts. */
+/** The record of a reconcile with these facts. */
 export function pass(facts: Facts, change: Partial<Decision> = {}): Decision {
   const given = { spec: {}, facts, nowMs: 1000 };
   return {

@@ -14,7 +14,7 @@ import type { Decision } from '../../../libs/reconciler/decision.ts';
 import type { RecordingEntry } from '../../../libs/reconciler/recording.ts';
 import { until } from '../../../test/support/wait.ts';
 
-/** From a real run: a cluster of three is made, and a pod of it, which has no claim, is deleted by a person. */
+/** From a real run: a cluster of three without PVCs is created, and a user deletes a pod. */
 const recording = join(import.meta.dirname, '../../../libs/inspect/timeline/testing/pod-replaced.quorate');
 const cli = join(import.meta.dirname, '../main.ts');
 
@@ -36,7 +36,7 @@ const asIs = { serializers: [(text: unknown) => String(text)] };
 const snapshot = (name: string) =>
   join(import.meta.dirname, `../../../libs/inspect/timeline/testing/pod-replaced.${name}.txt`);
 
-/** The snapshots are made anew by `npx node --test --test-update-snapshots`; then read what changed. */
+/** Update the snapshots with `npx node --test --test-update-snapshots`, and review the diff. */
 test('the timeline of a recording matches its snapshot, offline', async (context) => {
   context.assert.fileSnapshot(await printed('events'), snapshot('facts'), asIs);
   context.assert.fileSnapshot(await printed('events', '-v'), snapshot('events'), asIs);

@@ -23,7 +23,7 @@ test('late and duplicate records give the same history', () => {
 test('a single record is rendered as in the full timeline', () => {
   const tell = createTeller();
   for (const [moment, told] of inOrder(entries).flatMap(tell).entries()) {
-    // What woke a pass is told by the chain.
+    // The chain of causes shows a reconcile's triggers.
     assert.deepEqual({ ...storyAt(past, moment), wokenBy: [] }, { ...told, wokenBy: [] });
   }
 });

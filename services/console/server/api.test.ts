@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { apiOf, type Sources } from './api.ts';
 
-/** The records of a key for a user who may do all, from a bus whose records never end. */
+/** An endless stream of records, for a user with all permissions. */
 function recordsOf(key: string, signal: AbortSignal) {
   const left = Promise.withResolvers<number>();
   async function* read(wanted: { stream: string; follow?: true; signal: AbortSignal }) {

@@ -30,7 +30,7 @@ export const stores = z.object({
     .object({
       path,
       absSecret: secret('storage-account, storage-key and, outside the public Azure cloud, cloud.'),
-      endpoint: endpoint("The store's address, where it is not Azure's own."),
+      endpoint: endpoint("Endpoint URL, if it is not Azure's default."),
     })
     .optional()
     .describe('Azure Blob Storage.'),
@@ -38,7 +38,7 @@ export const stores = z.object({
     .object({
       path,
       gcpSecret: secret('access-token or credentials.json. If unset, ambient credentials are used.'),
-      endpoint: endpoint("The store's address, where it is not Google's own."),
+      endpoint: endpoint("Endpoint URL, if it is not Google's default."),
     })
     .optional()
     .describe('Google Cloud Storage.'),

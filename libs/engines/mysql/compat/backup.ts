@@ -70,7 +70,7 @@ export const mysqlBackupResource = {
   description:
     'A backup of selected databases of a MySQL cluster. It runs once, when the resource is created.',
   spec: mysqlBackupSpec,
-  status: observedStatus('Scheduled, Running, Complete (it was kept, and read back) or Failed.').extend({
+  status: observedStatus('Scheduled, Running, Complete (stored and verified) or Failed.').extend({
     outcome: z
       .object({ location: z.string().optional().describe('Name of the backup file in the bucket.') })
       .optional()

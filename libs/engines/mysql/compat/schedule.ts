@@ -25,7 +25,7 @@ export const scheduleResource = {
   shortNames: [],
   description: 'Creates scheduled backups of selected databases of a MySQL cluster.',
   spec: scheduleSpec,
-  status: observedStatus('BackedUp: how the last Backup has ended.').extend({
+  status: observedStatus('BackedUp: the result of the last Backup.').extend({
     lastBackup: z.string().optional().describe('Scheduled time of the last Backup created.'),
   }),
   printerColumns: [
