@@ -13,7 +13,7 @@ export interface Part {
   /** They run in order, until one fails. */
   commands: string[][];
   env?: Record<string, string>;
-  /** It only computes, so it runs beside the later parts at the lowest priority, in the time that these spend waiting. */
+  /** CPU-bound: runs at the lowest priority alongside the later parts, while they wait. */
   isBackground?: true;
 }
 

@@ -18,14 +18,14 @@ const valueBytes = 1_000_000;
 const totalBytes = Number(process.env['MIB'] ?? 1024) << 20;
 const dataFolder = '/data';
 
-/** Writes down what a process has used when it ends. */
+/** Records a process's resource usage on exit. */
 const meter = `data:text/javascript,${encodeURIComponent(
   "import fs from 'node:fs'; process.on('exit', () => fs.writeFileSync('/used/used', JSON.stringify(process.resourceUsage())))",
 )}`;
-/** The heap that Node has in a pod of 512 MiB, unless its command says more. */
+/** Node's default heap in a pod of 512 MiB. */
 const heapOfPod = '--max-old-space-size=256';
 
-/** What a backup of 1 GiB and the way back cost the program that does both, run as its pods run it. */
+/** The cost of backing up and restoring 1 GiB, with the program run as in its pods. */
 export async function measureBackup(log: (line: string) => void): Promise<void> {
   const dir = await mkdtemp(join(tmpdir(), 'quorate-bench-backup-'));
   const etcd = await startEtcdProcesses({
@@ -50,7 +50,7 @@ export async function measureBackup(log: (line: string) => void): Promise<void> 
   }
 }
 
-/** With values that cannot be made smaller. */
+/** The values are incompressible. */
 async function fill(endpoint: string): Promise<void> {
   const client = connectEtcd(endpoint, { timeoutMs: 60_000 });
   for (let number = 0; number * valueBytes < totalBytes; number++)
@@ -94,7 +94,7 @@ async function measurePlace(options: {
     const container = jobContainer({ name: command, image: '', command, job: jobs[command], place });
     const box = { image, hostname: 'bench', mounts, workingDirectory: '/', command: container.command };
     const environment = Object.fromEntries(container.env.map(({ name, value }) => [name, value]));
-    // What the database's own program makes of a backup in between.
+    // Stands in for the output of the database's own restore tool.
     if (command === 'settle') await mkdir(join(own, 'data/restored'));
     const beganMs = performance.now();
     await run(bubblewrapArguments(box, process.getuid?.() !== 0), {

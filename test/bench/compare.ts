@@ -4,8 +4,8 @@ import { measureReady, openHealing } from './members.ts';
 import { row, summary } from './report.ts';
 
 /**
- * Quorate beside the least that Kubernetes itself takes: a plain parallel StatefulSet of the same etcd. The rounds
- * alternate, so that what the machine does meanwhile weighs on both alike.
+ * Compares Quorate with a baseline: a plain parallel StatefulSet of the same etcd. Rounds alternate, so that machine
+ * load affects both equally.
  */
 export async function compareWithLimit(
   kube: Kube,

@@ -10,9 +10,8 @@ import { percentile } from './report.ts';
 const clusters = 20;
 
 /**
- * From an event, as the watcher stamped it, to the start of the pass that names it among what woke it, in
- * milliseconds. The clusters are paused, so that a pass does nothing but look, and the events are annotations
- * written at a steady pace.
+ * Milliseconds from the watcher's event timestamp to the start of the reconcile that it triggered. The clusters are
+ * paused, so reconciles only read. The events are annotations written at a steady rate.
  */
 export async function measureDelay(options: {
   kube: Kube;
@@ -53,7 +52,7 @@ export async function measureDelay(options: {
   };
 }
 
-/** When each event was stamped, and when the pass that it woke began, as both streams tell it. */
+/** Reads event timestamps and reconcile start times from the two streams. */
 function follow(bus: Bus, since: Date, signal: AbortSignal) {
   const stamped = new Map<string, number>();
   const begun = new Map<string, number>();
@@ -77,7 +76,7 @@ function follow(bus: Bus, since: Date, signal: AbortSignal) {
       for (const id of decision.wokenBy) begun.set(id, Date.parse(decision.time));
     }),
   ]);
-  // A reader that fails leaves the wait above to fail, with what it waited for.
+  // If a reader fails, the wait above times out and says what it waited for.
   reading.catch((error: unknown) => console.error(error));
   return { stamped, begun };
 }

@@ -8,7 +8,7 @@ import { createClusters } from './load/clusters.ts';
 import { untilResting } from './load/passes.ts';
 import { ownMiB } from './memory.ts';
 
-/** V8's format: all nodes in one list of numbers, so many for each, and their edges in another, in the order of the nodes. */
+/** V8's format: flat arrays of fixed-width nodes and of their edges, in node order. */
 interface Snapshot {
   snapshot: {
     meta: { node_fields: string[]; node_types: [string[]]; edge_fields: string[]; edge_types: [string[]] };
@@ -21,14 +21,14 @@ interface Snapshot {
 const clusterCount = 10;
 const mebibyte = 1024 * 1024;
 
-/** Takes a heap snapshot of a worker with all engines whose clusters rest, and says what is in it. */
+/** Summarizes a heap snapshot of an idle worker with all engines. */
 export async function measureHeap(programs: ProgramPaths, log: (line: string) => void): Promise<void> {
   await using opened = new AsyncDisposableStack();
   const dir = await mkdtemp(join(tmpdir(), 'quorate-heap-'));
   opened.defer(() => rm(dir, { recursive: true, force: true }));
   const stand = await startStand({ dir, programs, settings: { ALL_ENGINES: 'yes' } });
   opened.defer(() => stand.stop());
-  // The first fills the cache of compiled code, which the image brings.
+  // The first start fills the compile cache, which the image ships.
   await stand.startWorkers(1);
   const options = `${optionsOfPod('worker')} --heapsnapshot-signal=SIGUSR2 --diagnostic-dir=${dir}`;
   await stand.startWorkers(1, () => ({ NODE_OPTIONS: options }));
@@ -40,14 +40,14 @@ export async function measureHeap(programs: ProgramPaths, log: (line: string) =>
   const name = await until('a snapshot is begun', async () =>
     (await readdir(dir)).find((each) => each.endsWith('.heapsnapshot')),
   );
-  // It does nothing else until that is written.
+  // The worker blocks until the snapshot is written.
   await until('it answers again', async () => (await stand.statusAt(worker.name, '/livez')) === 200);
   const { byKind, byPackage } = summarise(JSON.parse(await readFile(join(dir, name), 'utf8')));
   for (const line of [...tableOf('what is alive', byKind), ...tableOf('of it texts of modules', byPackage)])
     log(line);
 }
 
-/** Bytes by the kind of thing, and those of the texts of modules by package: V8 keeps them, to compile a function when it is first called. */
+/** Bytes by node type, and module source bytes by package. V8 keeps the source for lazy compilation. */
 function summarise({ snapshot: { meta }, nodes, edges, strings }: Snapshot) {
   const ofNode = (at: number, field: string) => nodes[at + meta.node_fields.indexOf(field)] ?? 0;
   const ofEdge = (at: number, field: string) => edges[at + meta.edge_fields.indexOf(field)] ?? 0;

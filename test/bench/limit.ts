@@ -10,8 +10,8 @@ import { until } from '../support/wait.ts';
 import { arePodsReady, claimPolicy, deletePod, measureLoss, namespace, pods } from './members.ts';
 
 /**
- * The limit to measure against: the same etcd in a plain parallel StatefulSet, which knows nothing of quorum. Its
- * pods are ours in everything but their names: image, flags, probes, volume.
+ * The baseline: the same etcd in a plain parallel StatefulSet, unaware of quorum. Its pods match ours in image, flags,
+ * probes and volume.
  */
 
 const statefulSets: ResourceType = {
@@ -32,7 +32,7 @@ export async function measureLimitReady(kube: Kube): Promise<number> {
   return tookMs;
 }
 
-/** From the deletion of a pod that has a claim to three pods Ready. */
+/** From the deletion of a pod with a PVC to three pods Ready. */
 export async function openLimit(kube: Kube): Promise<{
   heal(round: number): Promise<number>;
   close(): Promise<void>;
@@ -69,7 +69,7 @@ async function createSet(kube: Kube, name: string, withClaims: boolean): Promise
 function statefulSet(name: string, withClaims: boolean): KubeObject {
   const cluster = { namespace, name, uid: name };
   const spec = etcdSpec.parse({ size: 3, version: '3.4.23' });
-  // Made for number 4, so that only what speaks of this one member holds that number.
+  // Use number 4, so that only references to this member contain that number.
   const own = `${name}-4`;
   const seeds = [0, 1, 2];
   const pod = memberPod(etcdRules, {

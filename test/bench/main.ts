@@ -18,22 +18,22 @@ import { measurePrice } from './price/price.ts';
 import { measureSandbox } from './sandbox.ts';
 
 /**
- * `npm run bench`: how long things take and what they cost, on this machine, in one run. In the sandbox; or with
- * KUBECONFIG on a real Kubernetes, against the least that the same etcd takes there. QUORATE_IN=cluster where
- * Quorate is installed there already, else it is started on this machine.
+ * `npm run bench`: latency and resource usage on this machine. Runs in the sandbox, or with KUBECONFIG on a real
+ * Kubernetes against a plain etcd baseline. Set QUORATE_IN=cluster if Quorate is installed there; otherwise it starts
+ * locally.
  *
- * `npm run bench -- load` measures many clusters and workers instead, always in the sandbox: 100, 1,000 and 10,000
- * clusters with 1, 2, 4 and 8 workers, some 35 minutes. CLUSTERS=1000 WORKERS=1,8 measures only those.
+ * `npm run bench -- load` measures 100, 1,000 and 10,000 clusters with 1, 2, 4 and 8 workers, always in the sandbox, in
+ * about 35 minutes. CLUSTERS=1000 WORKERS=1,8 measures only those.
  *
- * `npm run bench -- price` measures what Quorate costs at rest, in both sizes and with 1, 10 and 1,000 clusters, for an hour
- * and side by side, and then what an event costs. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
+ * `npm run bench -- price` measures idle usage for an hour, in both sizes with 1, 10 and 1,000 clusters in parallel,
+ * and then the cost of an event. IDLE_SECONDS=60 CLUSTERS=10 SIZES=small measures less.
  *
- * `npm run bench -- failover` prints how long writes pause when a node loses power or is drained, on the four nodes of KUBE_NODES.
- * `npm run bench -- idle` prints the CPU of idle members there. LIFE names the engines.
+ * `npm run bench -- failover` prints how long writes pause when a node loses power or is drained, on the four nodes of
+ * KUBE_NODES. `npm run bench -- idle` prints the CPU of idle members there. LIFE names the engines.
  *
- * `npm run bench -- heap` says what is in the heap of an idle worker.
+ * `npm run bench -- heap` summarizes the heap of an idle worker.
  *
- * `npm run bench -- backup` measures what a backup of 1 GiB and the way back cost.
+ * `npm run bench -- backup` measures the backup and restore of 1 GiB.
  */
 const rounds = Number(process.env['ROUNDS'] ?? 5);
 const { KUBECONFIG, NATS_URL, REDIS_URL, ...environment } = process.env;

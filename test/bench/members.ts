@@ -13,7 +13,7 @@ export const etcdClusters: ResourceType = {
   namespaced: true,
 };
 
-/** Everything of the benchmark happens here; it is made at the start and deleted at the end. */
+/** Created at the start and deleted at the end. */
 export const namespace = 'quorate-bench';
 const limitMs = 120_000;
 
@@ -48,7 +48,7 @@ export async function measureHealing(kube: Kube, cause: Cause, rounds: number): 
   return times;
 }
 
-/** A cluster that can be hurt and watched many times. */
+/** A cluster for repeated recovery measurements. */
 export async function openHealing(kube: Kube, cause: Cause) {
   const name = `heal-${randomBytes(4).toString('hex')}`;
   const spec = cause === 'pod deleted, with claim' ? { size: 3, pod: claimPolicy } : { size: 3 };
@@ -106,14 +106,14 @@ interface PodStatus {
 
 const containerOf = (pod: KubeObject) => (pod['status'] as PodStatus | undefined)?.containerStatuses?.[0];
 
-/** The sandbox names a container after the process it is on this machine. */
+/** In the sandbox, a container id is the local PID. */
 function hostPid(pod: KubeObject): number {
   const pid = Number(/^sandbox:\/\/(\d+)$/.exec(containerOf(pod)?.containerID ?? '')?.[1]);
   if (!pid) throw new Error('the pod does not say which process it is: this needs the sandbox');
   return pid;
 }
 
-/** Which life of which pod: another after each restart of its container. */
+/** Identifies a pod's run; changes with each container restart. */
 function incarnation(pod: KubeObject): string {
   return `${pod.metadata.uid}/${containerOf(pod)?.restartCount ?? 0}`;
 }

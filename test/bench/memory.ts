@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 /** Resident memory of a process, in MiB, as the kernel counts it. */
 export const residentMiB = (pid: number | undefined): number => statusMiB(pid, 'VmRSS');
 
-/** The part of that which is the process's own: without the pages of its program, which all share and the kernel can drop. */
+/** Anonymous memory only, without the shared and reclaimable pages of the executable. */
 export const ownMiB = (pid: number | undefined): number => statusMiB(pid, 'RssAnon');
 
 function statusMiB(pid: number | undefined, field: string): number {

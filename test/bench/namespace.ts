@@ -11,7 +11,7 @@ export async function withNamespace(kube: Kube, measure: () => Promise<void>): P
     metadata: { name: namespace },
   });
   try {
-    // Not before the CRD is installed and every part is connected does a first cluster come up.
+    // The first cluster comes up only once the CRD is installed and all services are connected.
     await until('Quorate works', () => measureReady(kube, 1).then(Boolean, () => false), 60_000);
     await measure();
   } finally {

@@ -10,14 +10,14 @@ import { percentile } from './report.ts';
 
 const idleMs = 60_000;
 const minutesOfDay = 24 * 60;
-/** Long enough for the pass that confirms that a cluster is at rest. */
+/** Long enough for the reconcile that confirms the steady state. */
 const settleMs = 15_000;
-/** A cluster at rest has a pass every 1.5 to 2 hours by default, and each of them is recorded. */
+/** By default an idle cluster is reconciled every 1.5 to 2 hours, and each reconcile is recorded. */
 const passesOfDay = 16;
 
 /**
- * What recording costs: the bytes that the streams keep of a day of a cluster at rest, from what a minute adds; and
- * the share of a pass that goes into hiding secrets and encoding the record.
+ * The cost of recording: stream bytes per idle cluster and day, extrapolated from a minute, and the share of a
+ * reconcile spent on redacting and encoding.
  */
 export async function measureRecording(options: {
   kube: Kube;
@@ -30,7 +30,7 @@ export async function measureRecording(options: {
   try {
     const begun = new Date();
     const cluster = await openHealing(options.kube, 'pod deleted, no claim');
-    // What follows a creation, such as the last status, is no rest yet.
+    // Skip the activity after creation, such as the last status write.
     await pause(settleMs);
     const since = new Date();
     await pause(idleMs);
@@ -66,7 +66,7 @@ async function payloads(bus: Bus, stream: 'events' | 'decisions', since: Date, s
 
 const bytes = (texts: string[]): number => texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0);
 
-/** The median of the time that recording takes, of the time that the whole pass took. */
+/** The median share of a reconcile's time spent on recording. */
 function shareOf(decisions: Decision[]): number {
   const shares = decisions.map((decision) => {
     const { observe, plan, act } = decision.durationMs;

@@ -6,7 +6,7 @@ import { residentMiB } from './memory.ts';
 import { measureRecording } from './recording.ts';
 import { row, summary } from './report.ts';
 
-/** What takes how long in the sandbox, where nothing but Quorate and etcd themselves take time. */
+/** Timings in the sandbox, where only Quorate and etcd take time. */
 export async function measureSandbox(options: {
   kube: Kube;
   stack: Stack;

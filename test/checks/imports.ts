@@ -1,10 +1,7 @@
 import { dirname, join, relative } from 'node:path';
 import type { SourceFile } from './sources.ts';
 
-/**
- * Imports point one way, and each library of others has one place. What a folder may import is written here;
- * everything else is a finding.
- */
+/** Imports point one way, and each third-party library has one place. Any import not listed here is a finding. */
 const mayImport: Record<string, string[]> = {
   'libs/errors': [],
   'libs/certificates': [],
@@ -54,7 +51,7 @@ const mayImport: Record<string, string[]> = {
   'services/backup': ['libs'],
   'services/cli/commands/ui.ts': ['libs', 'services/cli', 'services/console/server'],
   'services/cli': ['libs'],
-  // What runs in a browser knows nothing of the server but the types of its answers, which are in the model.
+  // Browser code imports only the server's response types, which are in the model.
   'services/console/page': ['libs', 'services/console/model'],
   'services/console/model': ['libs'],
   'services/console': ['libs', 'libs/service/cache.ts'],
@@ -69,7 +66,7 @@ const mayImport: Record<string, string[]> = {
   test: ['libs', 'services', 'deploy'],
 };
 
-/** Packages that stay behind one library of ours. Drivers of databases are an engine's own affair. */
+/** Packages wrapped by one of our libraries. Database drivers are up to each engine. */
 const keptBehind: Record<string, string[]> = {
   '@kubernetes/client-node': ['libs/kube'],
   '@peculiar/x509': ['libs/certificates'],
@@ -114,7 +111,7 @@ function ownFinding(path: string, target: string): string | undefined {
   const place = placeOf(path);
   const imported = relative('.', join(dirname(path), target));
   if (place === undefined) return 'lies in no place that test/checks/imports.ts knows';
-  // A test may use the tools of test/ wherever it lies.
+  // Any test may import from test/.
   if (within(imported, place) || (isTest(path) && within(imported, 'test'))) return undefined;
   const allowed = mayImport[place] ?? [];
   return allowed.some((each) => within(imported, each)) ? undefined : `${place} must not import ${imported}`;

@@ -5,7 +5,7 @@ import { readShipped } from './sources.ts';
 
 const findings = (path: string, text: string) => nameFindings([{ path, text }]);
 
-test('a database that is named outside its folder is found, also in texts, comments and imports', () => {
+test('finds a database named outside its folder, also in strings, comments and imports', () => {
   const naming = [
     `const folders = ['ssl', 'mysql'];`,
     '/** As PostgreSQL does. */',
@@ -19,7 +19,7 @@ test('a database that is named outside its folder is found, also in texts, comme
   }
 });
 
-test('what Quorate itself runs on may be named by who uses it, and not by the shared part', () => {
+test("Quorate's own servers may be named by the code that uses them, but not by shared code", () => {
   for (const text of ['/** NATS is away. */', 'const what = `Redis is away`;']) {
     assert.deepEqual(findings('services/worker/some.ts', text), []);
     assert.equal(findings('libs/members/some.ts', text).length, 1, text);
@@ -36,7 +36,7 @@ test('Redis, NATS and App are found anywhere as engines', () => {
   for (const text of naming) assert.equal(findings('services/cli/some.ts', text).length, 1, text);
 });
 
-test('the chart is read, too, but for what is generated from the list of engines', () => {
+test('the chart is checked too, except what is generated from the engine list', () => {
   const naming = readShipped().map(({ path }) => ({ path, text: 'kubectl get etcd' }));
   const found = nameFindings(naming).join('\n');
   for (const file of [/NOTES\.txt/, /values\.yaml/, /_pod\.tpl/, /Dockerfile/]) assert.match(found, file);

@@ -2,8 +2,8 @@ import { engineNames } from '../../libs/engines/names.ts';
 import type { SourceFile } from './sources.ts';
 
 /**
- * What is true of one database stands in its folder. Nothing else names one, not even a comment: whoever adds a database, or
- * changes one, need look nowhere else. Who needs an example takes it from `libs/engines/names.ts`.
+ * Database-specific code stays in its engine's folder. Nothing else names a database, not even a comment, so adding or
+ * changing one touches only that folder. Take examples from `libs/engines/names.ts`.
  */
 
 /** Quorate itself runs on NATS and Redis, and an app is anything. */

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { SourceFile } from './sources.ts';
 
-/** Files are split by subject, so none is named for having no subject. */
+/** Files are split by subject, so grab-bag names are not allowed. */
 const grabBags = /^(utils?|helpers?|common|misc|shared)\.ts$/;
 
 export const placeFindings = (files: SourceFile[]): string[] =>

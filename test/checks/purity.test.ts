@@ -6,7 +6,7 @@ const planner = 'libs/engines/some/planner.ts';
 const findings = (...files: [path: string, text: string][]) =>
   purityFindings(files.map(([path, text]) => ({ path, text })));
 
-test('a plan that can reach I/O is found, however far away, and whoever imports only types is not', () => {
+test('finds a plan that reaches I/O transitively, and ignores type-only imports', () => {
   const reach = (text: string) =>
     findings([planner, `import { a } from './a.ts';`], ['libs/engines/some/a.ts', text]);
   assert.deepEqual(reach(`import type { Kube } from '../../kube/kube.ts';\nimport { z } from 'zod';`), []);
@@ -31,7 +31,7 @@ test('a plan that can reach I/O is found, however far away, and whoever imports 
   assert.deepEqual(reach('/** Not Date.now(), never. */\n// process.env neither'), []);
 });
 
-test('what replays can reach no client of a server', () => {
+test("replay code cannot reach a server's client", () => {
   const text = `import { withBus } from '../records/connection.ts';`;
   assert.equal(findings(['services/cli/replay/lines.ts', text]).length, 1);
   assert.equal(

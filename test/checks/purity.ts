@@ -2,8 +2,8 @@ import { dirname, join, relative } from 'node:path';
 import type { SourceFile } from './sources.ts';
 
 /**
- * What decides, and what replays decisions, can reach nothing but other code that computes: followed from these
- * files through everything that they import and that is there at run time. `import type` is not.
+ * Planning and replay may reach only pure code. The check follows run-time imports from these files, and ignores
+ * `import type`.
  */
 const entries = [
   /^libs\/engines\/planners\.ts$/,
@@ -12,7 +12,7 @@ const entries = [
   /^services\/cli\/replay\/(results|lines)\.ts$/,
 ];
 
-/** Files of ours that may be reached; what observes, acts, or speaks to a server is not among them. */
+/** Our files that may be reached. None observes, acts or contacts a server. */
 const pure = [
   /^libs\/(errors|compat)\//,
   /^libs\/reconciler\/(?!reconcile|act|testing)/,
@@ -28,7 +28,7 @@ const pure = [
 /** Reads the pods' scripts, which are part of the source: a bundle has their text in its place. */
 const scriptReader = 'libs/members/scripts/read.ts';
 
-/** What of Node and of packages only computes. */
+/** The pure parts of Node and of packages. */
 const pureImports: Record<string, string[] | 'all'> = {
   zod: 'all',
   croner: 'all',
@@ -38,7 +38,7 @@ const pureImports: Record<string, string[] | 'all'> = {
 };
 
 /**
- * The clock, chance, timers, the network and the environment, which need no import. `process.roles=` is a line of a file that a
+ * Globals for the clock, randomness, timers, the network and the environment. `process.roles=` is a config line that a
  * plan writes.
  */
 const ports =
@@ -76,7 +76,7 @@ function isPureImport(target: string, names: string[]): boolean {
   return allowed === 'all' || names.every((name) => allowed?.includes(name) === true);
 }
 
-/** The imports that are there at run time, with the names that are taken. */
+/** The run-time imports and their names. */
 export function valueImports(text: string): { names: string[]; target: string }[] {
   const statements = text.matchAll(
     /^(?:import|export) (?!type )([^;'"]*?)from '([^']+)';|^import '([^']+)';|\bimport\('([^']+)'\)/gm,

@@ -18,7 +18,7 @@ test('each command that repeats a seed begins with npx or npm', () => {
   );
 });
 
-test("in a person's shell, npx starts the Node of the project", () => {
+test("in a user's shell, npx starts the project's Node", () => {
   const { optionalDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
   const folders = (process.env['PATH'] ?? '').split(delimiter);
   const env = {

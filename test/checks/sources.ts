@@ -8,7 +8,7 @@ export interface SourceFile {
 /** Every TypeScript file of the project, by its path from the root. */
 export const readSources = (): SourceFile[] => read('{libs,services,deploy,test}/**/*.{ts,tsx}');
 
-/** What else people get of it, the docs aside: the chart, the image, styles. */
+/** The other shipped files, except docs: the chart, the image, styles. */
 export const readShipped = (): SourceFile[] =>
   read('{libs,services,deploy}/**/{*.{yaml,tpl,txt,json,css,cjs},Dockerfile}', 'docker-compose.yml');
 

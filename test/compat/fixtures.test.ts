@@ -90,7 +90,7 @@ describe('recordings', () => {
 
 const upkeep = ['takeClaim', 'setLabels', 'recordNotes', 'applyService', 'applyBudget'];
 
-/** The fixture's objects in an API of their own. Members, and Secrets, answer as in its last record of a healthy cluster. */
+/** The fixture's objects in their own API. Members and Secrets are as in its last record of a healthy cluster. */
 function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObject[]) => void = () => {}) {
   const { decisions } = recordingOf({ path: fixture.path.replace('objects.json.gz', 'quorate') });
   const last =
@@ -100,7 +100,7 @@ function adopted(fixture: Fixture, change: (resource: KubeObject, all: KubeObjec
   const type = resourceTypeOf(real.resource);
   const [resource = assert.fail(), ...owned] = objectsOf(fixture);
   change(resource, owned);
-  // Nothing is asked of the addresses that the pods had then.
+  // Never contact the pods' old IPs.
   for (const { status } of owned) delete (status as { podIP?: string }).podIP;
   const kube = createMemoryKube();
   kube.put(type, resource);
@@ -183,7 +183,7 @@ describe('running clusters', () => {
     assert.match(conditionOf(await pass(), 'SpecApplied')?.message ?? '', /^spec\.pod\.labels: /);
   });
 
-  test('a spent member number is not used again, also if the second release has forgotten it', async () => {
+  test('a member number is not reused, even if the second release has forgotten it', async () => {
     const forgotten = { 'quorate.io/notes': '{"seeds":0,"lastNumber":3,"formed":true,"version":"3.5.16"}' };
     for (const more of [{}, forgotten]) {
       const { pass } = adopted(named(first, 'etcd'), ({ metadata }) =>

@@ -109,7 +109,7 @@ function flagLines(command: Command): string[] {
   return [name, ...flags];
 }
 
-/** What has no list at run time is found by how the source spells it. */
+/** Items with no run-time list are found by patterns in the source. */
 const spellings: Record<string, RegExp> = {
   key: /'(quorate\.io\/[a-z-]+|etcd\.version)'/g,
   metric: /['`](quorate_[a-z_]*[a-z])['`]/g,
@@ -146,7 +146,7 @@ async function documentedImports(): Promise<string[]> {
   return (await Promise.all(exported)).flat();
 }
 
-/** Below these stand the user's data, or a status that the CRDs describe. */
+/** These keys hold user data, or a status that the CRDs describe. */
 const opaque = ['before', 'after', 'status'];
 
 function pathsOf(value: unknown, path = ''): string[] {

@@ -16,7 +16,7 @@ export interface Look {
 /** Only there to end a broken test. */
 export const limitMs = 180_000;
 
-/** Starts Chromium for the tests of a file. A page that it opens fails its test by any error, and by asking anybody but its server. */
+/** Starts Chromium for a test file. A page fails its test on any error, and on any request to another origin. */
 export async function openBrowser(): Promise<
   (t: TestContext, address: string, look?: Look) => Promise<Page>
 > {
@@ -40,7 +40,7 @@ export async function openBrowser(): Promise<
     const own = address.startsWith('file:') ? address : `${new URL(address).origin}/`;
     page.on('pageerror', (error) => faults.push(error.stack ?? error.message));
     page.on('console', (message) => {
-      // The browser tells of each refusal of the server, too.
+      // The browser also logs each HTTP error response.
       if (message.type() === 'error' && !message.text().startsWith('Failed to load resource'))
         faults.push(message.text());
     });
@@ -63,7 +63,7 @@ export const part = (page: Page, name: string | RegExp): Locator =>
 export const button = (within: Page | Locator, name: string | RegExp): Locator =>
   within.getByRole('button', { name, exact: true });
 
-/** Waits until these are the texts, in this order. The page draws in several turns, so no single look at it counts. */
+/** Waits for these texts, in order. The page renders in several steps, so a single read is not enough. */
 export async function untilTexts(all: Locator, wanted: string[]): Promise<void> {
   let texts: string[] = [];
   const isShown = async () => {
@@ -75,7 +75,7 @@ export async function untilTexts(all: Locator, wanted: string[]): Promise<void> 
   });
 }
 
-/** What the picture says of each member. */
+/** The diagram's text for each member. */
 export const membersIn = (within: Locator): Promise<string[]> =>
   within
     .locator('.member')
@@ -103,7 +103,7 @@ export async function tabTo(page: Page, name: RegExp): Promise<void> {
   assert.fail(`Tab does not lead to ${name}`);
 }
 
-/** What something costs the page in time of the processor, which a busy machine changes little. In milliseconds. */
+/** The page's CPU time for the work, which depends little on machine load. */
 export async function costMs(page: Page, work: () => Promise<unknown>): Promise<number> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -113,15 +113,15 @@ export async function costMs(page: Page, work: () => Promise<unknown>): Promise<
   return Math.round((metrics.find(({ name }) => name === 'TaskDuration')?.value || assert.fail()) * 1000);
 }
 
-/** What floats above the page widens it by nothing, so each of these is measured. */
+/** Overlays do not widen the page, so each is measured. */
 const isFitting = `document.documentElement.scrollWidth <= innerWidth &&
   [...document.querySelectorAll('[role=dialog], [role=listbox]')]
     .map((each) => each.getBoundingClientRect())
     .every(({ left, right }) => left > -1 && right < innerWidth + 1)`;
 
 /**
- * Shows that a view fits a screen of each size. With PICTURES=docs/console its picture is written there; with EVERY_LOOK=1 besides, one
- * of each size in light and dark.
+ * Checks that a view fits each screen size. PICTURES=docs/console writes a screenshot there; with EVERY_LOOK=1, one per
+ * size in light and dark.
  */
 export async function picture(page: Page, name: string): Promise<void> {
   const folder = process.env['PICTURES'];

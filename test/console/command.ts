@@ -11,7 +11,7 @@ import { limitMs } from './browser.ts';
 
 const cli = join(import.meta.dirname, '../../services/cli/main.ts');
 
-/** For the files of a test file. It is the home of the commands, too, so they find no kubeconfig by themselves. */
+/** A temporary folder. It is also the commands' HOME, so they find no default kubeconfig. */
 export const folder = mkdtempSync(join(tmpdir(), 'quorate-console-'));
 after(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -27,7 +27,7 @@ export const quorate = async (args: string[], settings: Settings = {}): Promise<
   (await promisify(execFile)(process.execPath, [cli, ...args], within(settings))).stdout;
 
 export interface Ui {
-  /** As it has printed it. */
+  /** As printed by the command. */
   address: string;
   /** Ends it as Ctrl-C does, and returns its exit code. */
   stop(): Promise<number | null>;

@@ -32,7 +32,7 @@ import {
 } from './browser.ts';
 import { folder, quorate, startUi } from './command.ts';
 
-/** The console on a sandbox with real databases. The tests follow each other, as the life of the cluster `orders` goes on. */
+/** The console on a sandbox with real databases. The tests run in order and share the cluster `orders`. */
 
 const { paths: programs } = await findPrograms(programsNeeded({ kube: false, nats: false, redis: false }));
 const idler = join(folder, 'idler.mjs');
@@ -51,7 +51,7 @@ const [open, ui, version, redisVersion] = await Promise.all([
   ...([installedVersion(etcd), installedVersion(redis), untilServed({ kubectl })] as const),
 ]);
 
-/** The browser's way to the console: all that comes by it is kept, to be searched for the secret. */
+/** A proxy between browser and console. It keeps all responses, to search them for the secret. */
 const way = { received: '', sockets: new Set<Socket>(), isCut: false };
 const relay = createServer((near) => {
   if (way.isCut) return void near.destroy();
@@ -113,7 +113,7 @@ async function openCluster(t: TestContext, name: string, look?: Look, at = addre
   return page;
 }
 
-/** Waits until the picture shows one leader, and so many that follow it. */
+/** Waits until the diagram shows one leader and this many followers. */
 const untilLed = (page: Page, followers: number, within = 'Members') =>
   until(
     `${followers} follow one leader`,
@@ -134,7 +134,7 @@ async function edit(page: Page, line: string, text: string): Promise<void> {
   await page.keyboard.insertText(text);
 }
 
-test('Now: all clusters, and first the one that needs a person', async (t) => {
+test('Now: all clusters, with the one that needs attention first', async (t) => {
   const page = await open(t, address);
   for (const name of ['orders', 'sessions', 'ledger', 'carts'])
     await row(page, name).getByText('Healthy').waitFor();
@@ -153,7 +153,7 @@ test('Now: all clusters, and first the one that needs a person', async (t) => {
   );
 });
 
-test('Now: members in their groups, with their roles and whom they follow, on a phone in the dark too', async (t) => {
+test('Now: members by group, with roles and replication sources, also on a phone in dark mode', async (t) => {
   const page = await openCluster(t, 'sessions');
   await page.getByText('2 of 2 in a group serve, 1 can be lost').waitFor();
   await page.locator('.fact').first().waitFor();
@@ -173,7 +173,7 @@ test('Now: members in their groups, with their roles and whom they follow, on a 
   await phone.locator('html[data-mantine-color-scheme=light]').waitFor();
 });
 
-test('Now: a replica that is held back is shown behind, and by how much, until it has caught up', async (t) => {
+test('Now: a delayed replica shows its lag until it has caught up', async (t) => {
   const page = await openCluster(t, 'carts', { scheme: 'dark' });
   const inStep = button(page, /: ready, replica, follows carts-\d, in step$/);
   const untilInStep = () => until('two are in step', async () => (await inStep.count()) === 2, limitMs);
@@ -190,7 +190,7 @@ test('Now: a replica that is held back is shown behind, and by how much, until i
     return { name, client };
   };
   const [primary, replica] = await Promise.all([connectTo('primary'), connectTo('replica')]);
-  // The next look would find it too, within ten seconds.
+  // The next health poll would also find it, within ten seconds.
   const wake = (why: string) => kubectl.run('annotate', 'redis', 'carts', `${why}=true`);
   const untilCopied = () =>
     until('both replicas have all', async () => (await primary.client.wait(2, 1000)) === 2);
@@ -211,13 +211,13 @@ test('Now: a replica that is held back is shown behind, and by how much, until i
   await wake('released');
   await untilInStep();
 
-  // For the last test: to look ahead, the console reads the password, without which no member would answer.
+  // For the last test: a forecast makes the console read the password, which it needs to query members.
   await page.getByRole('tab', { name: 'Next' }).click();
   await edit(page, 'paused: false', 'paused: true');
   await part(page, 'What it would do').getByText('3 of 3 serve').first().waitFor();
 });
 
-test('it follows live, and after its server was away; a click tells what "quorate why" does', async (t) => {
+test('it updates live, also after a server outage; a click shows the same as "quorate why"', async (t) => {
   const page = await openCluster(t, 'orders');
   await untilLed(page, 2);
   await page.evaluate('window.isSamePage = true');
@@ -254,7 +254,7 @@ test('it follows live, and after its server was away; a click tells what "quorat
   assert.equal(await page.evaluate('window.isSamePage'), true);
 });
 
-test('Then: what is exported shows the same without a server, and two moments of it can be compared', async (t) => {
+test('Then: an export shows the same without a server, and two points in time can be compared', async (t) => {
   const live = await openCluster(t, 'orders');
   await live.getByRole('tab', { name: 'Then' }).click();
   await button(live, /^orders-4: ready/).waitFor();
@@ -299,7 +299,7 @@ test('Then: what is exported shows the same without a server, and two moments of
   await picture(page, 'then');
 });
 
-test('Now: backups, and the last restore that was proven', async (t) => {
+test('Now: backups, and the last successful drill', async (t) => {
   const page = await open(t, address);
   await page.getByRole('link', { name: /^ledger etcd/ }).click();
   await part(page, 'Backups')
@@ -309,8 +309,8 @@ test('Now: backups, and the last restore that was proven', async (t) => {
   await picture(page, 'backups');
 });
 
-test('an installed Quorate is reached by the kubeconfig alone; without the right to apply it only reads', async (t) => {
-  // The sandbox forwards no ports and runs no worker in a pod. So kubectl is a program that does both on this machine.
+test('an installed Quorate is reached with only a kubeconfig, read-only without permission to apply', async (t) => {
+  // The sandbox has no port forwarding and no worker pod, so a fake kubectl provides both locally.
   const [standIn, calls] = [join(folder, 'kubectl'), join(folder, 'calls')];
   const script = `#!${process.execPath}
     const net = require('node:net'), args = process.argv.slice(2);
@@ -377,7 +377,7 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   await page
     .locator('.cm-tooltip:not(.cm-tooltip-autocomplete-disabled) [aria-selected]', { hasText: /^size/ })
     .waitFor();
-  // The editor takes no key for a list that it has opened less than 75 ms ago.
+  // The editor ignores keys for 75 ms after opening a list.
   await page.waitForTimeout(100);
   await page.keyboard.press('Enter');
   await page.keyboard.type('4');
@@ -393,7 +393,7 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   );
   await picture(page, 'next');
 
-  // Where the variable has another name, its value is a change. Elsewhere than in a variable, the token is refused.
+  // Under another variable name, the value counts as a change. Outside a variable, the token is rejected.
   await edit(page, 'name: CANARY', '- name: OTHER');
   await outlook.getByText('spec.pod.etcdEnv.OTHER').waitFor();
   await edit(page, 'name: OTHER', '- name: CANARY');
@@ -402,7 +402,7 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   await outlook.getByText('stands for no secret in that place').waitFor();
   await edit(page, 'repository:', 'repository: quay.io/coreos/etcd');
 
-  // The editor does not keep the Tab, and the dialog gives the focus back.
+  // The editor does not trap Tab, and the dialog restores the focus.
   const focused = (name: string) => button(page, name).and(page.locator(':focus'));
   await button(page, 'Apply…').waitFor();
   await tabTo(page, /^Apply…$/);
@@ -422,7 +422,7 @@ test('Next: the schema helps, the steps are those of "quorate plan", and what is
   );
 });
 
-test('a cluster of an engine from outside has its Now, Then and Next', async (t) => {
+test('a cluster of an outside engine has Now, Then and Next', async (t) => {
   await kubectl.feed('apply', {
     ...own('Idler', 'naps', { members: 1 }),
     apiVersion: 'acme.example/v1alpha1',

@@ -36,7 +36,7 @@ const untilMembers = (page: Page, wanted: string) =>
   until(`the members are ${wanted}`, async () => (await names(page)) === wanted, limitMs);
 const mark = (page: Page, label: string) => page.locator(`.vis-item span[title^="${label}"]`).first();
 
-test('a dropped recording has lanes that zoom; the picture moves along, and each mark tells why', async (t) => {
+test('a dropped recording has zoomable lanes; the diagram follows, and each mark explains its decision', async (t) => {
   const page = await open(t, `file://${empty}`);
   await picture(page, 'drop');
   await drop(page, recording);
@@ -44,7 +44,7 @@ test('a dropped recording has lanes that zoom; the picture moves along, and each
   await untilTexts(page.locator('.vis-labelset .vis-label'), ['Status', 'Kubernetes', 'Passes', 'Steps']);
 
   const cursor = page.locator('.vis-custom-time.cursor');
-  // That waits until it stands still.
+  // Hovering waits until the element is stable.
   await cursor.hover({ position: { x: 0, y: 10 } });
   const handle = (await cursor.boundingBox()) ?? assert.fail();
   await page.mouse.down();
@@ -90,7 +90,7 @@ test('page and recording are one file, which can be used by the keyboard alone',
   await part(page, 'Members').waitFor();
 });
 
-test('a file that was changed or cut off is refused, and what a recording says is never taken for HTML', async (t) => {
+test('a modified or truncated file is rejected, and recorded text is never treated as HTML', async (t) => {
   const page = await open(t, `file://${empty}`);
   const whole = await readFile(recording);
   const bad = {
@@ -116,7 +116,7 @@ test('a file that was changed or cut off is refused, and what a recording says i
 const minuteOf = (round: number) =>
   new Date(Date.parse('2026-11-21T07:15:00Z') + round * 60_000).toISOString().slice(0, 17);
 
-/** The same incident again and again, a minute apart, each time with objects and passes of its own. */
+/** Repeats the incident every minute, each time with its own objects and reconciles. */
 function* repeated(count: number): Generator<RecordingEntry> {
   const text = JSON.stringify(entries);
   for (let round = 0; round * entries.length < count; round++) {
@@ -130,7 +130,7 @@ function* repeated(count: number): Generator<RecordingEntry> {
 /** The release tests take 100,000. */
 const records = Number(process.env['RECORDS'] ?? 10_000);
 
-test(`${records} records of one cluster: the page holds only what can be seen, and answers a key at once`, async (t) => {
+test(`${records} records of one cluster: the page renders only what is visible, and responds to a key at once`, async (t) => {
   const long = join(folder, 'long.quorate');
   await pipeline(
     encodeRecording(header, repeated(records)),

@@ -17,8 +17,8 @@ import { button, costMs, limitMs, openBrowser, picture, untilTexts } from './bro
 import { folder, startUi } from './command.ts';
 
 /**
- * Who may see what. The sandbox knows one user, who may do everything, so two scripted APIs stand for Kubernetes here. Their
- * objects are copies of those of a real run.
+ * Authorization. The sandbox has a single all-powerful user, so two scripted APIs stand in for Kubernetes. Their
+ * objects are copied from a real run.
  */
 
 const { entries } = await readRecording(
@@ -137,7 +137,7 @@ async function statusOf(
   return response.statusCode;
 }
 
-test('1,000 clusters of two kubes: the one that does not serve is first, and any is found by the keyboard', async (t) => {
+test('1,000 clusters of two kubes: the unavailable one is first, and any can be found by keyboard', async (t) => {
   const page = await open(t, address);
   await signIn(page, 'admin');
   await page.getByRole('heading', { name: '1,000 clusters' }).waitFor();
@@ -166,7 +166,7 @@ test('1,000 clusters of two kubes: the one that does not serve is first, and any
   await button(page, /^accounts-4: ready/).waitFor();
 });
 
-test('each user sees what Kubernetes lets them, and no more once a right is taken away', async (t) => {
+test('each user sees what RBAC allows, and loses access when a permission is revoked', async (t) => {
   const page = await open(t, address);
   await page.getByRole('heading', { name: 'Sign in' }).waitFor();
   await picture(page, 'sign-in');
@@ -206,7 +206,7 @@ test('each user sees what Kubernetes lets them, and no more once a right is take
   await picture(page, 'empty');
 });
 
-test('the chart gives it the rights that it uses and no others, and none while it is off', async () => {
+test('the chart grants exactly the permissions that it uses, and none while it is disabled', async () => {
   const isOwn = ({ metadata }: KubeObject) => metadata.name.includes('console');
   const rules = chart
     .filter(isOwn)
@@ -223,7 +223,7 @@ test('the chart gives it the rights that it uses and no others, and none while i
   assert.equal(await service.stop(), 0);
 });
 
-test("in the default size it is led, and let through, to the NATS in the operator's pod", async () => {
+test("in the default size it is configured and allowed to reach NATS in the operator's pod", async () => {
   const objects = await render({ ...values, networkPolicies: { enabled: true } });
   const specOf = (kind: string, name: string) =>
     objects.find((each) => each.kind === kind && each.metadata.name === `quorate-${name}`)?.['spec'];
@@ -255,7 +255,7 @@ test("in the default size it is led, and let through, to the NATS in the operato
     assert.partialDeepStrictEqual(pod.metadata.labels, pods?.podSelector.matchLabels);
 });
 
-test('on a machine it opens a browser, and answers to its own token, name and page alone', async (t) => {
+test('run locally, it opens a browser and accepts only its own token, host and origin', async (t) => {
   const opened = join(folder, 'opened');
   await writeFile(join(folder, 'xdg-open'), `#!/bin/sh\necho "$1" > ${opened}\n`);
   await chmod(join(folder, 'xdg-open'), 0o755);

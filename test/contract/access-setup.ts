@@ -12,14 +12,14 @@ import {
 } from '@nats-io/jwt';
 import { createAuthority, yearFrom } from '../../libs/certificates/authority.ts';
 
-/** Certificates of one authority for a server and a client, in files of a folder of its own. */
+/** Server and client certificate files from one CA, in their own folder. */
 export interface Certificates {
   readonly dir: string;
   readonly serverAuthority: string;
   readonly server: { certificate: string; key: string };
   /** For a client, as its settings name them. */
   readonly client: { authorityPath: string; certificatePath: string; keyPath: string };
-  /** Replaces all of them by those of a new authority. */
+  /** Reissues all of them from a new CA. */
   renew(): Promise<void>;
   remove(): Promise<void>;
 }
@@ -65,7 +65,7 @@ export async function createCredentials(
   const system = createAccount();
   const account = createAccount();
   const user = createUser();
-  // What is not said is not allowed.
+  // Anything not listed is denied.
   const unlimited = {
     conn: -1,
     subs: -1,

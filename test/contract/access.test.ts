@@ -13,9 +13,9 @@ import { type Certificates, createCertificates, createCredentials } from './acce
 import { event, parts } from './bus-setup.ts';
 import { idle, withQueue } from './queue-setup.ts';
 
-/** Existing servers, which let in only whom they know, over connections that nobody can read. */
+/** Existing servers that require authentication and TLS. */
 
-/** With characters that mean something in URLs. */
+/** Has characters that are special in URLs. */
 const password = 'secret/of:the@test%20';
 const encoded = encodeURIComponent(password);
 
@@ -55,7 +55,7 @@ function connecting(t: TestContext, access: ServerAccess) {
   const stop = new AbortController();
   const bus = connectBus({ ...access, name: 'test', log, signal: stop.signal });
   bus.catch(() => {
-    // A test that wants it to fail looks at the log.
+    // Tests that expect a failure check the log.
   });
   t.after(async () => {
     stop.abort();
@@ -66,7 +66,7 @@ function connecting(t: TestContext, access: ServerAccess) {
 
 let version = 0;
 
-/** Fails where the bus does not store, or has anything to say. */
+/** Fails if the bus does not store a message, or logs anything. */
 async function assertStores(t: TestContext, access: ServerAccess): Promise<void> {
   const { bus, log } = connecting(t, access);
   assert.equal(await (await bus).publishEvent(parts('one'), event('one', ++version)), 'stored');
@@ -104,14 +104,14 @@ describe('NATS', () => {
     await assertRefused(t, { url }, /authorization/i);
   });
 
-  test('a file of credentials', async (t) => {
+  test('a credentials file', async (t) => {
     const { configPath, credentialsPath } = await createCredentials(certificates.dir);
     const { url } = await natsWith(t, '--config', configPath);
     await assertStores(t, { url, credentialsPath });
     await assertRefused(t, { url }, /authorization/i);
   });
 
-  test('a file of credentials that is unreadable for a while', async (t) => {
+  test('a temporarily unreadable credentials file', async (t) => {
     const { configPath, credentialsPath } = await createCredentials(certificates.dir);
     const server = await natsWith(t, '--config', configPath);
     const { bus, log } = connecting(t, { url: server.url, credentialsPath });
@@ -122,7 +122,7 @@ describe('NATS', () => {
     await until('it is there again', () => connected.connected());
   });
 
-  test('TLS on both sides, with a user', async (t) => {
+  test('mutual TLS, with a user', async (t) => {
     const { port } = await natsWith(t, ...natsTls(), '--user', 'quorate', '--pass', password);
     const access = { user: 'quorate', password, ...certificates.client };
     await assertStores(t, { url: `tls://127.0.0.1:${port}`, ...access });
@@ -136,7 +136,7 @@ describe('NATS', () => {
     await assertRefused(t, { url: `tls://127.0.0.1:${port}`, user: 'quorate', password }, /certificate/i);
   });
 
-  test('a password never goes to a server that does not encrypt when encryption was asked for', async (t) => {
+  test('a password is never sent to a plaintext server when TLS is required', async (t) => {
     const { port } = await natsWith(t, '--user', 'quorate', '--pass', password);
     const identity = { user: 'quorate', password };
     await assertRefused(t, { url: `tls://127.0.0.1:${port}`, ...identity }, /tls/i);
@@ -150,7 +150,7 @@ describe('NATS', () => {
     await assertStores(t, { url });
   });
 
-  test('renewed certificates are taken at the next connection', async (t) => {
+  test('renewed certificates are used on the next connection', async (t) => {
     const server = await natsWith(t, ...natsTls());
     const { bus, log } = connecting(t, { url: `tls://127.0.0.1:${server.port}`, ...certificates.client });
     const connected = await bus;
@@ -177,7 +177,7 @@ describe('Redis', () => {
     };
   }
 
-  /** A task makes the whole round: over the connection that wakes, the worker's, and its copy that waits. */
+  /** Runs a task through all three connections: the producer's, the worker's, and its blocking duplicate. */
   async function assertRuns(access: ServerAccess): Promise<void> {
     await withQueue(access, async ({ tasks, runs, log }) => {
       await tasks.wake('etcd/default/example', { eventId: 'one' });
@@ -215,7 +215,7 @@ describe('Redis', () => {
     await assertRefused({ url }, /NOAUTH/);
   });
 
-  test('TLS on both sides, with a user', async (t) => {
+  test('mutual TLS, with a user', async (t) => {
     const { url } = await redisTls(t);
     const identity = { user: 'quorate', password };
     await assertRuns({ url, ...identity, ...certificates.client });
@@ -225,7 +225,7 @@ describe('Redis', () => {
     await assertRefused({ url, ...identity, authorityPath }, /certificate|closed|lost/i);
   });
 
-  test('renewed certificates are taken at the next connection', async (t) => {
+  test('renewed certificates are used on the next connection', async (t) => {
     const { server, url } = await redisTls(t);
     const access = { url, user: 'quorate', password, ...certificates.client };
     await withQueue(access, async ({ tasks, runs }) => {

@@ -9,7 +9,7 @@ import { startNats } from '../support/servers.ts';
 import { until } from '../support/wait.ts';
 import { event, parts, type TestBus, withBus } from './bus-setup.ts';
 
-/** Publishes as a watcher does: again and again with the same id until it is confirmed. */
+/** Publishes as a watcher does: retries with the same id until acknowledged. */
 async function publish(bus: Bus, name: string): Promise<void> {
   await until(`${name} is stored`, () =>
     bus.publishEvent(parts(name), event(name, 1)).then(
@@ -27,7 +27,7 @@ function collect({ bus, stop, background }: TestBus): string[] {
   return seen;
 }
 
-describe('the bus, when things break', { concurrency: 4 }, () => {
+describe('the bus under faults', { concurrency: 4 }, () => {
   test('streams that were deleted under a running system come back with the next message', () =>
     withBus(async (t) => {
       const seen = collect(t);
@@ -43,14 +43,14 @@ describe('the bus, when things break', { concurrency: 4 }, () => {
       await publish(t.bus, 'after');
       await until('it came', () => seen.includes('after'));
       assert.equal(told, 1);
-      // It is gone also where the server was just writing into the folder that it deletes, and says so.
+      // The consumer is deleted even if the server reports an error from a concurrent write to its folder.
       await manager.consumers.delete('EVENTS', 'dispatch').catch(({ message }: Error) => {
         assert.match(message, /directory not empty/);
       });
       await publish(t.bus, 'last');
       await until('it came', () => seen.includes('last'));
       assert.equal(told, 1);
-      // A stream that somebody has changed is corrected.
+      // A modified stream is corrected.
       await manager.streams.update('EVENTS', { max_bytes: 1024 * 1024 });
       await (await t.connect()).lastEvents('local');
       assert.equal((await manager.streams.info('EVENTS')).config.max_bytes, 1024 ** 3);
@@ -71,13 +71,13 @@ describe('decisions', { concurrency: 4 }, () => {
     }
   }
 
-  test('are shared by two processes; one that fails comes again while all others go on', () =>
+  test('are shared by two processes; a failed one is redelivered while the others continue', () =>
     withBus(async (t) => {
       await publishTwenty(t);
       const handled: string[] = [];
       const by = new Set<Bus>();
       let failuresLeft = 3;
-      // One process has at most 50 at a time, so the other is given some as long as none is done.
+      // A process holds at most 50, so the other gets some as long as none completes.
       const { promise: both, resolve: begin } = Promise.withResolvers<void>();
       for (const bus of [t.bus, await t.connect()]) {
         const options = { durable: 'observer', kube: 'local', signal: t.stop.signal };
@@ -96,7 +96,7 @@ describe('decisions', { concurrency: 4 }, () => {
       assert.ok(handled.indexOf('a-4') < handled.indexOf('a-3'), 'nobody waited for the one that failed');
     }));
 
-  test('of a process that falls silent come to another', () =>
+  test('of an unresponsive process are redelivered to another', () =>
     withBus(async (t) => {
       await publishTwenty(t);
       const silent = await t.connect();
@@ -125,7 +125,7 @@ describe('decisions', { concurrency: 4 }, () => {
       await work;
     }));
 
-  test('of another kube stay away, and a consumer of an older version is made anew where it stood', () =>
+  test("of another kube are not delivered, and an older version's consumer is recreated at its position", () =>
     withBus(async (t) => {
       await publishTwenty(t);
       await t.bus.publishDecision('remote', key('a'), 'remote', { index: 99 });
@@ -147,7 +147,7 @@ describe('decisions', { concurrency: 4 }, () => {
       assert.equal(indexes[0], 3);
     }));
 
-  test('that are later than one are known by its place in the stream, or are all there are in a new stream', () =>
+  test('after a given one are found by its stream sequence; in a new stream, all count as later', () =>
     withBus(async (t) => {
       await publishTwenty(t);
       const metas: DecisionMeta[] = [];
@@ -180,7 +180,7 @@ describe('decisions', { concurrency: 4 }, () => {
     }));
 });
 
-test("somebody else's stream EVENTS is left as it is, and Quorate goes on under other names", async (t) => {
+test('a foreign stream EVENTS is left alone, and Quorate uses other names', async (t) => {
   const nats = await startNats();
   const connection = await connectNats({ servers: nats.url });
   t.after(() => connection.close().then(nats.stop));

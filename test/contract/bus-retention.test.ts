@@ -13,7 +13,7 @@ import { event, parts, withBus } from './bus-setup.ts';
 
 const key = { engine: 'etcd', namespace: 'default', name: 'a' };
 
-test('of each cluster the last record can be read, also while others are stored all the time', () =>
+test("each cluster's last record can be read during continuous writes", () =>
   withBus(async ({ bus, stop: { signal } }) => {
     let count = 0;
     let reading = true;
@@ -46,7 +46,7 @@ test('of each cluster the last record can be read, also while others are stored 
     }
   }));
 
-test('the settings decide how far back the streams go, and who only reads makes and changes none', async () => {
+test('the settings decide retention, and a reader neither creates nor changes streams', async () => {
   const nats = await startNats();
   const signal = AbortSignal.timeout(60_000);
   const given = { url: nats.url, name: 'test', log: createTestLog(), signal };
@@ -79,7 +79,7 @@ test('the settings decide how far back the streams go, and who only reads makes 
   }
 });
 
-test('where the server is one of several, each stream is on three, and all goes on while one is away', async () => {
+test('in a NATS cluster each stream has three replicas, and survives the loss of a server', async () => {
   const routes = await Promise.all([1, 2, 3].map(() => freePort()));
   const route = (port: number) => `nats://127.0.0.1:${port}`;
   const servers = await Promise.all(
@@ -98,7 +98,7 @@ test('where the server is one of several, each stream is on three, and all goes 
   const connect = () => connectBus({ url: first?.url ?? '', name: 'test', log, signal: stop.signal });
   const bus = await connect();
   try {
-    // Where a server joins the others late, whoever connects next makes the copies.
+    // If a server joins late, the next client to connect adds the replicas.
     await until('each stream is on three', async () => {
       await (await connect()).close();
       const nats = await connectNats({ servers: first?.url ?? '' });

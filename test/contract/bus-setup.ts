@@ -8,7 +8,7 @@ export interface TestBus {
   nats: TestServer;
   bus: Bus;
   log: ReturnType<typeof createTestLog>;
-  /** Ends the consumers that were given it. */
+  /** Stops the consumers that use its signal. */
   stop: AbortController;
   /** Another process' connection to the same server. */
   connect(): Promise<Bus>;

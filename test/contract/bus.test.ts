@@ -17,13 +17,13 @@ async function readAll({ bus, stop }: TestBus, options: Omit<ReadOptions, 'signa
 /** Publishes what our own publisher would refuse. */
 async function publishRaw({ nats }: TestBus, subject: string, payload: string): Promise<void> {
   const connection = await connectNats({ servers: nats.url });
-  // The library's own limit is a second, for which a busy machine may stand still.
+  // The library's default timeout is one second, and a busy machine may stall that long.
   await connection.request(subject, payload, { timeout: 60_000 });
   await connection.close();
 }
 
 describe('the bus', { concurrency: 4 }, () => {
-  test('of two watchers that publish the same event, one is told that it is stored already', () =>
+  test('when two watchers publish the same event, one is told that it is a duplicate', () =>
     withBus(async (t) => {
       const other = await t.connect();
       const answers = await Promise.all(
@@ -37,7 +37,7 @@ describe('the bus', { concurrency: 4 }, () => {
       assert.equal(await other.publishEvent(parts('pod-0', 'other'), event('pod-0', 1)), 'stored');
     }));
 
-  test('the last message of each subject is what lastEvents returns, of the asked kube only', () =>
+  test('lastEvents returns the last message of each subject, for the given kube only', () =>
     withBus(async ({ bus }) => {
       assert.equal((await bus.lastEvents('local')).size, 0);
       for (let version = 1; version <= 3; version++) {
@@ -55,7 +55,7 @@ describe('the bus', { concurrency: 4 }, () => {
       );
     }));
 
-  test('an event that is too large is refused for good, and can be buried with the reason', () =>
+  test('an oversized event is permanently rejected, and can be dead-lettered with the reason', () =>
     withBus(async (t) => {
       const large = event('large', 1, 'x'.repeat(2_000_000));
       await assert.rejects(t.bus.publishEvent(parts('large'), large), (error) =>
@@ -76,7 +76,7 @@ describe('the bus', { concurrency: 4 }, () => {
       assert.equal(t.bus.buriedCount(), 1);
     }));
 
-  test('a poisoned message goes to DEAD with its reason, and the line goes on', () =>
+  test('a poison message goes to DEAD with its reason, and later ones are delivered', () =>
     withBus(async (t) => {
       const seen: string[] = [];
       const subject = eventSubject(parts('poison'));
@@ -102,7 +102,7 @@ describe('the bus', { concurrency: 4 }, () => {
       assert.equal((await t.bus.lastEvents('local')).size, 2);
     }));
 
-  test('two processes share the events of a durable; a failed event comes again until it is handled', () =>
+  test('two processes share a durable consumer; a failed event is redelivered until it is handled', () =>
     withBus(async (t) => {
       const tries = new Map<string, number>();
       const handled: string[] = [];
@@ -183,7 +183,7 @@ describe('the bus', { concurrency: 4 }, () => {
       assert.equal(ended, 1);
     }));
 
-  test('read gives what is stored from a time on, and follows what comes', () =>
+  test('read returns stored messages from a given time, then follows new ones', () =>
     withBus(async (t) => {
       await t.bus.publishEvent(parts('old'), event('old', 1));
       const [old] = await readAll(t, { stream: 'events' });

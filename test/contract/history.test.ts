@@ -11,7 +11,7 @@ function event(name: string, version: number) {
   return { ...bare(name, version), data: { apiVersion: 'v1', kind: 'Pod', metadata } };
 }
 
-test("a standby's history is appended to the main one, without what that has, and is not handled again", () =>
+test("a standby's history is appended to the main one without duplicates, and is not handled again", () =>
   withBus((main) =>
     withBus(async (standby) => {
       const { log, stop } = main;

@@ -61,7 +61,7 @@ describe('installing CustomResourceDefinitions', () => {
     assert.deepEqual(log.lines, []);
   });
 
-  test('one that says all that ours says needs no right to write, whatever else it says', async () => {
+  test('a CRD that is a superset of ours needs no write permission', async () => {
     const more = {
       conversion: { strategy: 'None' },
       names: { ...spec.names, plural: 'examples' },
@@ -75,7 +75,7 @@ describe('installing CustomResourceDefinitions', () => {
     assert.deepEqual(log.lines, []);
   });
 
-  test('one that says something else is updated', async () => {
+  test('a CRD that differs is updated', async () => {
     for (const other of [
       { group: 'other' },
       { names: { ...spec.names, shortNames: ['ex', 'old'] } },
@@ -87,7 +87,7 @@ describe('installing CustomResourceDefinitions', () => {
     }
   });
 
-  test('without the rights, goes on with what is installed and says so', async () => {
+  test('without permission, continues with the installed CRD and logs that', async () => {
     for (const look of [
       [200, crd([established], { group: 'older' })],
       [403, forbidden],
@@ -100,14 +100,14 @@ describe('installing CustomResourceDefinitions', () => {
     }
   });
 
-  test('without the rights and with nothing installed, says what is missing, and goes on with the other kinds', async () => {
+  test('without permission or an installed CRD, reports what is missing and continues with the other kinds', async () => {
     const { log } = await install([403, forbidden], [[404, absent]]);
     const [line, ...others] = log.lines;
     assert.deepEqual([line?.level, line?.fields['code'], others], ['error', 'KUBE_CRD_MISSING', []]);
     assert.match(line?.message ?? '', /examples\.example\.quorate\.io \(you may not\)/);
   });
 
-  test('another kind of the same names is a reason to refuse', async () => {
+  test('fails on a name conflict with another kind', async () => {
     const taken = { type: 'NamesAccepted', status: 'False', message: '"examples" is already in use' };
     await assert.rejects(install([200, crd()], [[200, crd([taken])]]), {
       code: 'KUBE_REFUSED',

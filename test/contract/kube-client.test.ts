@@ -52,7 +52,7 @@ async function failure(promise: Promise<unknown>): Promise<QuorateError> {
 }
 
 describe('the Kubernetes client', () => {
-  test('keeps its connections', async () => {
+  test('reuses its connections', async () => {
     await withApi(
       (_request, response) => reply(response, 200, object('a')),
       async (kube, api) => {
@@ -137,7 +137,7 @@ describe('the Kubernetes client', () => {
     );
   });
 
-  test('of given namespaces, it asks for nothing of the others', async () => {
+  test('with given namespaces, it makes no request for others', async () => {
     const asked: string[] = [];
     const script: Script = (request, response) => {
       const path = request.url.split('?')[0] ?? '';
@@ -157,7 +157,7 @@ describe('the Kubernetes client', () => {
           timeoutSeconds: 1,
           signal,
         });
-        // Given up before its end, it says so.
+        // Aborting it early emits an error.
         watch.on('error', () => {});
         watch.destroy();
       } finally {
@@ -191,7 +191,7 @@ describe('the Kubernetes client', () => {
     );
   });
 
-  test('an API server that serves only an older version of a kind is asked for that, and nobody else sees it', async () => {
+  test('falls back transparently to an older API version of a kind', async () => {
     const { budget } = resourceTypes;
     const asked: string[] = [];
     const sent = {
@@ -216,7 +216,7 @@ describe('the Kubernetes client', () => {
     assert.deepEqual(asked, ['GET /apis/policy', `PATCH ${path}`, `GET ${path}`]);
   });
 
-  test('tells who refused a write: a quota, a rule of the cluster, a webhook that cannot be asked, or a missing right', async () => {
+  test('reports what rejected a write: a quota, a cluster policy, an unreachable webhook, or RBAC', async () => {
     const cases = [
       [
         403,
@@ -261,7 +261,7 @@ describe('the Kubernetes client', () => {
     }
   });
 
-  test('names every refusal, with the status, the reason and the message of the API', async () => {
+  test("classifies every rejection, with the API's status, reason and message", async () => {
     const uidChanged = { causes: [{ field: 'metadata.uid', message: 'field is immutable' }] };
     const cases = [
       [500, status(500, 'InternalError'), 'KUBE_UNREACHABLE'],
@@ -297,7 +297,7 @@ describe('the Kubernetes client', () => {
     );
   });
 
-  test('a patch of a status never meets another object than the one that is meant', async () => {
+  test('a status patch never hits a different object', async () => {
     const bodies: object[] = [];
     await withApi(
       (request, response) => {
@@ -316,7 +316,7 @@ describe('the Kubernetes client', () => {
     );
   });
 
-  test('a reply that is cut short or no object is no answer', async () => {
+  test('a truncated or non-object response is an error', async () => {
     const bodies = ['{"kind":"Pod","metad', '[]', 'null', '<html>login</html>'];
     let next = 0;
     await withApi(
@@ -329,7 +329,7 @@ describe('the Kubernetes client', () => {
     );
   });
 
-  test('gives up a request that takes too long, and leaves an abort by the caller what it is', async () => {
+  test("times out a slow request, and passes a caller's abort through", async () => {
     await withApi(
       () => {},
       async (kube) => {
@@ -345,7 +345,7 @@ describe('the Kubernetes client', () => {
     );
   });
 
-  test('nothing has a name that no object can have, and the API is not asked for it', async () => {
+  test('an invalid name is not found, without a request', async () => {
     await withApi(
       (_request, response) => void response.writeHead(400).end(),
       async (kube) => {
@@ -397,7 +397,7 @@ describe('the Kubernetes client', () => {
     };
     const credential = JSON.stringify({ kind: 'ExecCredential', status: { token: testToken } });
 
-    test('sends what it printed', async () => {
+    test('sends the credential that the plugin printed', async () => {
       await withApi(
         (request, response) => {
           assert.equal(request.headers.authorization, `Bearer ${testToken}`);
@@ -411,7 +411,7 @@ describe('the Kubernetes client', () => {
       );
     });
 
-    test('does not tell what it printed when that is no credential', async () => {
+    test('does not reveal plugin output that is not a credential', async () => {
       await withApi(
         () => {},
         async (_kube, api) => {
@@ -423,7 +423,7 @@ describe('the Kubernetes client', () => {
     });
   });
 
-  test('a kubeconfig that is missing or names no cluster is a setting to correct', () => {
+  test('a kubeconfig that is missing or names no cluster is a configuration error', () => {
     assert.throws(() => connectKube({ id: 'test', kubeconfigPath: '/nowhere/kubeconfig' }), {
       code: 'CONFIG_INVALID',
     });

@@ -13,11 +13,11 @@ import { until } from '../support/wait.ts';
 import { idle, patience, type TestQueue, withQueue } from './queue-setup.ts';
 
 const lock = { lockDurationMs: 2000, stalledIntervalMs: 500 };
-/** Where a run that takes a moment has to keep its lock on a machine that stands still for seconds. */
+/** For short runs that must keep their lock through a machine stall of seconds. */
 const longLock = { ...lock, lockDurationMs: 8000 };
-/** Where one has to keep it for longer than it lasts: a renewal may then come a quarter of this late. */
+/** For runs that outlast the lock. A renewal may be late by a quarter of this duration. */
 const keptLock = { ...lock, lockDurationMs: 16_000 };
-/** A run for that long is in need of a renewal. */
+/** Long enough to need a renewal. */
 const longRunMs = 1.1 * keptLock.lockDurationMs;
 
 async function withRedis(body: (redis: TestServer) => Promise<void>): Promise<void> {
@@ -69,8 +69,8 @@ async function takenByProcess(
   });
 }
 
-describe('the work queue, when things break', { concurrency: 3 }, () => {
-  test('a worker that stood still is aborted when it wakes up, and what it does then changes nothing', () =>
+describe('the work queue under faults', { concurrency: 3 }, () => {
+  test('a frozen worker is aborted when it resumes, and its late actions change nothing', () =>
     withRedis((redis) =>
       takenByProcess(redis, async ({ tasks, runs }, { child, output }) => {
         child.kill('SIGSTOP');
@@ -86,7 +86,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       }),
     ));
 
-  test('a run whose lock cannot be renewed is aborted before the lock runs out', () =>
+  test('a run whose lock cannot be renewed is aborted before the lock expires', () =>
     withRedis(async (redis) => {
       let aborted = false;
       const handler = async (_: unknown, signal: AbortSignal) => {
@@ -101,7 +101,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
           await tasks.wake('etcd/a/x', { eventId: '1' });
           await until('it runs', () => runs.length === 1);
           process.kill(redis.pid, 'SIGSTOP');
-          // Not by the clock: where the machine stands still, both are due when it goes on, and the earlier goes first.
+          // Compare timer order, not times: after a machine stall both are due, and the earlier fires first.
           let ranOutFirst = false;
           const runsOut = setTimeout(() => {
             ranOutFirst = !aborted;
@@ -111,7 +111,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
           process.kill(redis.pid, 'SIGCONT');
           assert.equal(ranOutFirst, false);
           await until('it ran again', () => runs.length === 2);
-          // The hour that the aborted run asked for is not among what is left.
+          // The aborted run's one-hour requeue is discarded.
           await idle(tasks);
           assert.equal(worker.cutOffCount(), 1);
         },
@@ -120,7 +120,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       );
     }));
 
-  test('a task that is taken again here while its last run lingers runs anew, and keeps its lock', () =>
+  test('a task retaken by the same worker while its last run lingers runs again and keeps its lock', () =>
     withRedis(async (redis) => {
       const { promise: released, resolve: release } = Promise.withResolvers<void>();
       const aborted: boolean[] = [];
@@ -148,7 +148,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       await withQueue(redis, body, handler, keptLock);
     }));
 
-  test('a long run keeps its lock: nobody else begins, and its end counts', () =>
+  test('a long run keeps its lock: no other run starts, and its result counts', () =>
     withRedis((redis) =>
       withQueue(
         redis,
@@ -171,7 +171,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       ),
     ));
 
-  test('a task that got lost is made up for', () =>
+  test('a lost task is recovered', () =>
     withRedis(async (redis) => {
       const kube = `lost-${process.pid}-${redis.port}`;
       const tasks = connectTasks({ url: redis.url, kube, log: createTestLog(), ...patience });
@@ -185,7 +185,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       await withQueue(redis, runsForIt, undefined, { kube, ...lock });
     }));
 
-  test('who has lost the lock without knowing it does not say when the key runs again', () =>
+  test('a run that unknowingly lost its lock does not schedule the next run', () =>
     withRedis(async (redis) => {
       const kube = `unlocked-${process.pid}-${redis.port}`;
       const handler = async () => {
@@ -202,7 +202,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       await withQueue(redis, body, handler, { kube, ...keptLock });
     }));
 
-  test('an event that comes alone costs eight commands, its requeue included', () =>
+  test('a single event costs eight commands, including its requeue', () =>
     withRedis((redis) =>
       withQueue(
         redis,
@@ -213,7 +213,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
             await tasks.wake(`etcd/a/${index}`, { eventId: '1' });
             await until('it runs', () => runs.length > index);
           }
-          // Commands that scripts call are counted, too, and those are others.
+          // The stats also count commands called from scripts, which are different ones.
           const calls = (await redisCommand(redis, 'INFO commandstats')).matchAll(
             /_(?:eval\w*|bzpopmin):calls=(\d+)/g,
           );
@@ -242,7 +242,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       await withQueue(redis, async (queue) => void (await runsAgain(queue)), undefined, { kube, ...lock });
     }));
 
-  test('to a Redis that was started again, or lost its data, every turn is the first', async () => {
+  test('after Redis restarts or loses its data, every turn counts as the first', async () => {
     const redis = await startRedis({ arguments: ['--appendonly', 'yes', '--appendfsync', 'always'] });
     const tasks = connectTasks({ url: redis.url, kube: 'turns', log: createTestLog(), ...patience });
     try {
@@ -260,7 +260,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       );
       await redisCommand(redis, 'FLUSHALL');
       await take();
-      // Lost while it was had, it is due once more: nobody knows whether what was done then is still there.
+      // A turn lost while held is due again, because its work may have been lost too.
       await redisCommand(redis, 'FLUSHALL');
       await tasks.takeTurn('resync', 3_600_000, async (turn) => {
         turns.push(turn);
@@ -275,7 +275,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
     }
   });
 
-  test('when Redis forgets everything, a running key is aborted and never runs twice at once here', () =>
+  test('when Redis loses its data, a running key is aborted and never runs twice at once in this worker', () =>
     withRedis(async (redis) => {
       let running = 0;
       let most = 0;
@@ -315,7 +315,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
     OOM: ['CONFIG SET maxmemory 1', 'CONFIG SET maxmemory 0'],
   };
   for (const [words, [refuse = '', accept = '']] of Object.entries(refusals))
-    test(`while Redis answers ${words}, one line says so, requests are few, and no task gets lost`, () =>
+    test(`while Redis responds ${words}, one line is logged, requests are few, and no task is lost`, () =>
       withRedis(async (redis) => {
         const { promise: released, resolve: release } = Promise.withResolvers<void>();
         const delayMs = 5000;
@@ -340,7 +340,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
           await assert.rejects(tasks.wake('etcd/a/new', { eventId: '1' }), (error) =>
             isError(error, 'QUEUE_UNREACHABLE'),
           );
-          // Time enough for a storm, and for the delayed task to be due in the midst of it.
+          // Long enough for a retry storm, and for the delayed task to become due during it.
           await sleep(dueMs + 2000 - performance.now());
           const errors = (await redisCommand(redis, 'INFO errorstats')).matchAll(/count=(\d+)/g);
           const refusedCount = [...errors].reduce((sum, [, count]) => sum + Number(count), 0);
@@ -363,7 +363,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
         await withQueue(redis, body, handler, { ...longLock, concurrency: 2 });
       }));
 
-  test('after a failover, connections lead to where the address does by then', () =>
+  test('after a failover, connections follow the address to the new server', () =>
     withRedis((before) =>
       withRedis(async (after) => {
         let primary = before;
@@ -400,7 +400,7 @@ describe('the work queue, when things break', { concurrency: 3 }, () => {
       }),
     ));
 
-  test('a worker that has not reached Redis for a while ends when it is asked to', async () => {
+  test('a worker that cannot reach Redis still shuts down', async () => {
     const url = 'redis://127.0.0.1:1';
     let askedMs = 0;
     await withQueue({ url }, async ({ log }) => {

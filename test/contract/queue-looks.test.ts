@@ -13,7 +13,7 @@ after(() => redis.stop());
 const key = 'etcd/a/x';
 const hourMs = 3_600_000;
 
-/** The event `rest` leads to an hour of looks, and every other run to nothing. */
+/** The event `rest` starts an hour of health polls. Other runs schedule nothing. */
 const resting =
   (everyMs: number): TaskHandler =>
   async ({ key: own, wokenBy }) =>
@@ -28,7 +28,7 @@ describe('looks', { concurrency: true }, () => {
     ['fails', () => assert.fail('broken'), undefined],
   ];
   for (const [what, found, eventId] of findings)
-    test(`are told the note and are no runs, until one ${what}; nothing is left of them after that run`, async () => {
+    test(`get the note and cause no run until one ${what}; nothing is left of them after that run`, async () => {
       const notes: unknown[] = [];
       const look: LookHandler = async (_key, note) => (notes.push(note) === 3 ? found() : 'same');
       const body = async (queue: TestQueue) => {
@@ -42,7 +42,7 @@ describe('looks', { concurrency: true }, () => {
       await withQueue(redis, body, resting(100), { look });
     });
 
-  test('that hang take their places, hold up no run, count as waiting, and go on in the next worker', async () => {
+  test('that hang occupy their slots, block no run, count as waiting, and continue in the next worker', async () => {
     const kube = `hanging-${redis.port}`;
     const keys = ['etcd/a/1', 'etcd/a/2', 'etcd/a/3'];
     const hanging: string[] = [];
@@ -71,7 +71,7 @@ describe('looks', { concurrency: true }, () => {
     await withQueue(redis, next, resting(100), { kube, look });
   });
 
-  test('come along with one that is due when half of their wait is over, and not before', async () => {
+  test('are batched with a due one once half of their interval has passed, and not before', async () => {
     const kube = `along-${redis.port}`;
     const nowMs = Date.now();
     const dueInMs = { due: 0, soon: hourMs / 4, late: (hourMs * 3) / 4 };

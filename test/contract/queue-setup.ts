@@ -19,10 +19,10 @@ export interface TestQueue {
   log: ReturnType<typeof createTestLog>;
 }
 
-/** Where the machine stands still for seconds, a Redis that is late with an answer is no reason to ask again. */
+/** A long timeout, so that a machine stall causes no retry. */
 export const patience = { answerTimeoutMs: 60_000 };
 
-/** A queue of its own with one worker, which notes each run and then does as told; without random delays. */
+/** A separate queue without jitter, and one worker that records each run before calling the handler. */
 export async function withQueue(
   server: ServerAccess,
   body: (queue: TestQueue) => Promise<void>,

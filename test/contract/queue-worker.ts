@@ -1,7 +1,7 @@
 /**
- * A worker process for the queue's contract test to kill and to freeze: `<url> <kube> <lock> <stalled>`. Its
- * handler says `began` and works until its signal is aborted, then asks, too late, to run again at once. A key that
- * ends in `brief` it leaves for two seconds.
+ * A worker process for the queue tests to kill and freeze: `<url> <kube> <lock> <stalled>`. Its handler prints `began`,
+ * works until aborted, and then, too late, requests an immediate requeue. A key ending in `brief` is requeued after two
+ * seconds.
  */
 import { startWorker } from '../../libs/queue/worker.ts';
 import { createLog } from '../../libs/service/log.ts';

@@ -19,7 +19,7 @@ before(async () => {
 });
 after(() => redis.stop());
 
-/** Something that a handler can wait for and a test can let go. */
+/** A latch that a handler awaits and a test releases. */
 function gate() {
   const { promise, resolve } = Promise.withResolvers<void>();
   return { passed: promise, open: resolve };
@@ -28,7 +28,7 @@ function gate() {
 const ids = (task: Task | undefined) => task?.wokenBy.map(({ eventId }) => eventId);
 
 describe('the work queue', { concurrency: 4 }, () => {
-  test('in any storm, two runs of a key never overlap and every wake is followed by a run that began after it', async () => {
+  test('runs of a key never overlap, and every trigger is followed by a run that starts after it', async () => {
     const storm = fc.array(
       fc.record({ key: fc.integer({ min: 0, max: 5 }), pauseMs: fc.constantFrom(0, 0, 0, 1, 5) }),
       { minLength: 100, maxLength: 200 },
@@ -48,7 +48,7 @@ describe('the work queue', { concurrency: 4 }, () => {
         await withQueue(
           redis,
           async ({ tasks, runs, kube }) => {
-            // A second worker process would do as this second worker does: it shares nothing but Redis.
+            // Equivalent to a second process, since it shares only Redis.
             const log = createTestLog();
             const second = startWorker(
               { url: redis.url, kube, concurrency: 10, log, closeTimeoutMs: 100 },
@@ -70,7 +70,7 @@ describe('the work queue', { concurrency: 4 }, () => {
                 runs.some((run) => run.key === key && run.beganMs > wokenMs),
               );
             }
-            // How often the others run is a matter of time: one fails, and one asks to run again.
+            // The run counts of the other keys depend on timing: one fails, and one requeues.
             for (const key of [2, 3, 4, 5]) {
               const count = runs.filter((run) => run.key === `etcd/storm/${key}`).length;
               const most = wakes.filter((wake) => wake.key === key).length;
@@ -82,12 +82,12 @@ describe('the work queue', { concurrency: 4 }, () => {
           handler,
         );
       }),
-      // To shrink a storm would mean to wait for what does not happen again and again.
+      // Shrinking would mean waiting for the same timeout many times.
       { numRuns: 5, endOnFailure: true },
     );
   });
 
-  test('while a key waits, more wakes add nothing, and its run is told of all of them', async () => {
+  test('triggers of a waiting key are coalesced, and its run receives all of them', async () => {
     const busy = gate();
     await withQueue(
       redis,
@@ -108,7 +108,7 @@ describe('the work queue', { concurrency: 4 }, () => {
     );
   });
 
-  test('tells for how long the next key has waited: since the first event, or since its delay was over', async () => {
+  test('reports how long the next key has waited: since the first event, or since its delay ended', async () => {
     const busy = gate();
     await withQueue(
       redis,
@@ -144,7 +144,7 @@ describe('the work queue', { concurrency: 4 }, () => {
     );
   });
 
-  test('while a key runs, any number of wakes make it run once more', async () => {
+  test('any number of triggers during a run cause one more run', async () => {
     const busy = gate();
     await withQueue(
       redis,
@@ -165,7 +165,7 @@ describe('the work queue', { concurrency: 4 }, () => {
     );
   });
 
-  test('a failing key waits longer each time, alone', async () => {
+  test('a failing key backs off without delaying others', async () => {
     await withQueue(
       redis,
       async ({ tasks, runs }) => {
@@ -193,7 +193,7 @@ describe('the work queue', { concurrency: 4 }, () => {
     );
   });
 
-  test('an event cuts a backoff short, the count of failures goes on, and a success sets it back', async () => {
+  test('an event cuts a backoff short but keeps the failure count, and a success resets it', async () => {
     let healed = false;
     await withQueue(
       redis,
@@ -224,7 +224,7 @@ describe('the work queue', { concurrency: 4 }, () => {
     );
   });
 
-  test('a run that asks for it comes again after the delay, and nothing is left in Redis afterwards', async () => {
+  test('a requeued key runs after the delay, and nothing is left in Redis afterwards', async () => {
     let left = 2;
     await withQueue(
       redis,
@@ -237,7 +237,7 @@ describe('the work queue', { concurrency: 4 }, () => {
         assert.ok((second?.beganMs ?? 0) - (first?.beganMs ?? 0) >= 298);
         const answer = await redisCommand(redis, `KEYS *${kube}*`);
         const keys = answer.split('\r\n').filter((line) => line.startsWith('quorate'));
-        // BullMQ's own, one each per queue, of which the log of events is cut at some hundred.
+        // BullMQ's own keys, one each per queue. Its event log is trimmed to a few hundred entries.
         const fixed = ['events', 'id', 'marker', 'meta', 'stalled-check'];
         assert.ok(keys.length > 0);
         assert.deepEqual(
@@ -249,12 +249,12 @@ describe('the work queue', { concurrency: 4 }, () => {
     );
   });
 
-  test('a short delay does not wait for the chores of a quiet Redis, which come once a second', async () => {
+  test("a short delay does not wait for an idle Redis's once-a-second housekeeping", async () => {
     await withQueue(
       redis,
       async ({ tasks, runs }) => {
         await tasks.wake('etcd/a/x', { eventId: '1' });
-        // With one run for each round of chores that never happens. A busy machine only makes it happen later.
+        // Impossible with one run per housekeeping tick. A busy machine only delays it.
         await until('it runs four times within one second', () =>
           runs.slice(3).some(({ beganMs }, index) => beganMs - (runs[index]?.beganMs ?? 0) < 1000),
         );
@@ -300,7 +300,7 @@ describe('the work queue', { concurrency: 4 }, () => {
     );
   });
 
-  test('one of many callers has the turn, once per period, and again when it failed', async () => {
+  test('one of many callers gets the turn, once per period, and again after a failure', async () => {
     await withQueue(redis, async ({ tasks }) => {
       const turns: [Turn, number][] = [];
       const take = (name: string, periodMs: number) =>
@@ -329,7 +329,7 @@ describe('the work queue', { concurrency: 4 }, () => {
     });
   });
 
-  test('who has the turn keeps it, longer than a claim lasts; who has lost the claim has had no turn', async () => {
+  test("a turn's lease is renewed while it runs, and a turn whose lease was lost does not count", async () => {
     const connection = openRedis(redis, {}, { down() {}, up() {} });
     const log = createTestLog();
     const kube = `turn-${randomInt(1e12)}`;
@@ -390,7 +390,7 @@ describe('the work queue', { concurrency: 4 }, () => {
       closing.open();
       await closed;
       assert.deepEqual(reasons, ['Error: the worker is closing']);
-      // The brief one ended and asked for an hour; of the long one nothing counts but that it is due.
+      // The brief run finished and requeued for an hour. The long one is simply due again.
       assert.deepEqual(await others.counts(), { waiting: 1, running: 0, delayed: 1 });
       await others.close();
       assert.equal(runs.length, 1);

@@ -8,7 +8,7 @@ import { download, folderOf } from '../../services/cli/toolchain/downloads.ts';
 
 const run = promisify(execFile);
 
-/** Servers for tests of stores, each as the path of its program. Debian has none of them, or one that is too old. */
+/** The paths of the object store servers for tests. Debian's are missing or too old. */
 export const storePrograms = {
   async rclone() {
     const [version, lists] = ['1.73.1', { '1.73.1': join(import.meta.dirname, 'rclone.sha256') }];
@@ -20,13 +20,13 @@ export const storePrograms = {
   gcsEmulator: () => install('gcp-storage-emulator==2026.7.19', 'gcp_storage_emulator/__main__.py'),
 };
 
-/** Installs a package of pip or npm once, from who makes the program, and returns the path of a file in it. */
+/** Installs the vendor's pip or npm package once, and returns the path of a file in it. */
 async function install(wanted: string, file: string): Promise<string> {
   const folder = cacheFolder(wanted.replace(/[@=]+/, '-'));
   const path = join(folder, file);
   if (existsSync(path)) return path;
   console.log(`Installing for tests: ${wanted}`);
-  // Beside its place until it is whole, since several processes may do this at once.
+  // Install in a temporary folder first, since several processes may do this at once.
   const fresh = await mkdtemp(`${folder}.`);
   const pip = ['-m', 'pip', 'install', '--quiet', '--target', fresh, wanted];
   const npm = [
@@ -41,7 +41,7 @@ async function install(wanted: string, file: string): Promise<string> {
   try {
     await (wanted.includes('==')
       ? run('python3', pip, { cwd: fresh })
-      : // What it depends on stays as it was on that day, too.
+      : // Also pins the dependencies to that date.
         run('npm', [...npm, '--before=2026-12-10', wanted], { cwd: fresh }));
     await rename(fresh, folder).catch((error) => {
       // Another process was faster.

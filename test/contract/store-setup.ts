@@ -13,13 +13,15 @@ export interface TestStore {
   store: Store;
   /** How it is opened, for another process. */
   opening: Parameters<typeof openStore>;
-  /** The same with credentials that are not let in; none where everybody is. */
+  /** The same with invalid credentials; absent if the store has no authentication. */
   refused?: Store;
-  /** One whose bucket is not there; none where it is made when needed. */
+  /** The same with a missing bucket; absent if buckets are created on demand. */
   absent?: Store;
-  /** The folder where its objects are files, if they are: the fastest way to make many, which a restarted server sees. */
+  /**
+   * The folder that holds the objects as files, if any. Writing there and restarting the server is the fastest way to
+   * create many.
+   */
   files?: string;
-  /** None where there is no server. */
   server?: TestServer;
   stop(): Promise<void>;
 }
@@ -27,7 +29,7 @@ export interface TestStore {
 const bucket = 'backups';
 const http = { scheme: 'http', greeting: { send: 'GET / HTTP/1.0\r\n\r\n', expect: /^HTTP/ } };
 
-/** Every kind of store, each on a real server but for Google's and Microsoft's, whose emulators stand in for them. */
+/** Every kind of store, on a real server. GCS and Azure are emulated. */
 export const stores: Record<string, () => Promise<TestStore>> = {
   async claim() {
     const dir = await mkdtemp(join(tmpdir(), 'quorate-store-'));
@@ -64,11 +66,11 @@ export const stores: Record<string, () => Promise<TestStore>> = {
       program: process.execPath,
       arguments: (port) => [
         ...[main, '--blobHost', '127.0.0.1', '--blobPort', String(port), '--inMemoryPersistence'],
-        // Azure's client may be newer than what it knows.
+        // The Azure client may be newer than the emulator.
         ...['--skipApiVersionCheck', '--disableTelemetry', '--silent'],
       ],
     });
-    // The one account that it has, as its documentation says.
+    // The emulator's documented account.
     const account = 'devstoreaccount1';
     const key = 'Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==';
     const endpoint = `${server.url}/${account}`;
@@ -87,11 +89,11 @@ export const stores: Record<string, () => Promise<TestStore>> = {
       refused: await openStore({ azure }, keys(btoa('theirs')), ''),
     };
   },
-  /** Its emulator lets everybody in. */
+  /** The emulator has no authentication. */
   async gcs() {
     const packages = dirname(dirname(await storePrograms.gcsEmulator()));
     const server = await serve({
-      // `env` becomes the program that it is told of.
+      // `env` execs the given program.
       ...http,
       name: 'gcs-emulator',
       program: 'env',
@@ -123,7 +125,7 @@ async function opened(
   };
 }
 
-/** With a folder for the bucket, which is how most of these servers know that there is one. */
+/** Creates the bucket as a folder, which is how most of these servers find it. */
 async function serve(kind: ServerKind): Promise<TestServer> {
   const dir = await mkdtemp(join(tmpdir(), `quorate-${kind.name}-`));
   await mkdir(join(dir, bucket));

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openStore } from '../../libs/store/open.ts';
 
-/** A process that writes into a store, says so in the middle, and never comes to an end. It is there to be killed. */
+/** A process for tests to kill: it starts an upload, reports midway, and never finishes. */
 const [place, secret, mounted, name] = JSON.parse(process.argv[2] ?? '[]');
 process.on('disconnect', () => process.exit());
 const store = await openStore(place, secret, mounted);

@@ -10,13 +10,13 @@ import { type ErrorCode, isError } from '../../libs/errors/catalogue.ts';
 import { until } from '../support/wait.ts';
 import { stores } from './store-setup.ts';
 
-/** More than a part of any store, which are what is sent at a time. */
+/** Larger than the upload part size of any store. */
 const large = Buffer.alloc(20 << 20, 'a backup of some size ');
 const { signal } = new AbortController();
 const writerPath = join(import.meta.dirname, 'store-writer.ts');
 
 const streamOf = (...blocks: Buffer[]) => Readable.from(blocks, { objectMode: false });
-/** A source that has given out a lot when it comes to `turn`, and would go on after that. */
+/** A source that calls `turn` midway through a large upload. */
 const turning = (turn: () => unknown) =>
   Readable.from(
     (async function* () {
@@ -47,7 +47,7 @@ for (const [kind, start] of Object.entries(stores))
       }
     });
 
-    test('lists all below a folder, and nothing beside it', async () => {
+    test('lists exactly the objects below a folder', async () => {
       // A page has a thousand.
       const names = Array.from({ length: files ? 1005 : 15 }, (_, number) => `many/${number % 7}/${number}`);
       for (const name of names)
@@ -63,7 +63,7 @@ for (const [kind, start] of Object.entries(stores))
         assert.deepEqual(await namesIn(beginning), ['many2/other']);
     });
 
-    test('deletes, also what is gone', async () => {
+    test('deletes idempotently', async () => {
       await store.write('gone/object', streamOf(Buffer.from('x')), signal);
       await store.delete('gone/object', signal);
       await store.delete('gone/object', signal);
@@ -71,7 +71,7 @@ for (const [kind, start] of Object.entries(stores))
       await assert.rejects(store.read('gone/object', signal), named('BACKUP_MISSING'));
     });
 
-    test('keeps nothing of a source that fails, and tells its error', async () => {
+    test('stores nothing from a failing source, and reports its error', async () => {
       const failing = turning(() => {
         throw new Error('the member is gone');
       });
@@ -81,14 +81,14 @@ for (const [kind, start] of Object.entries(stores))
       assert.deepEqual(await namesIn('broken'), []);
     });
 
-    test('keeps nothing of a write that is called off', async () => {
+    test('stores nothing from an aborted write', async () => {
       const calledOff = new AbortController();
       const source = turning(() => calledOff.abort(new Error('called off')));
       await assert.rejects(store.write('off/object', source, calledOff.signal), /called off/);
       assert.deepEqual(await namesIn('off'), []);
     });
 
-    test('keeps nothing of a write whose process is killed', async () => {
+    test('stores nothing from a killed writer', async () => {
       const writer = fork(writerPath, [JSON.stringify([...opening, 'orphan/object'])]);
       await once(writer, 'message');
       writer.kill('SIGKILL');
@@ -96,7 +96,7 @@ for (const [kind, start] of Object.entries(stores))
       assert.deepEqual(await namesIn('orphan'), []);
     });
 
-    test('names what is wrong with its place', { skip: !absent && 'its folder is made' }, async () => {
+    test('reports an invalid destination', { skip: !absent && 'its folder is made' }, async () => {
       await assert.rejects(async () => absent?.list('', signal), named('STORE_MISSING'));
       await assert.rejects(
         async () => absent?.write('object', streamOf(large), signal),
@@ -104,7 +104,7 @@ for (const [kind, start] of Object.entries(stores))
       );
     });
 
-    test('names refused credentials', { skip: !refused && 'everybody is let in' }, async () => {
+    test('reports rejected credentials', { skip: !refused && 'everybody is let in' }, async () => {
       await assert.rejects(async () => refused?.list('', signal), named('STORE_REFUSED'));
       await assert.rejects(
         async () => refused?.write('object', streamOf(large), signal),
@@ -113,9 +113,9 @@ for (const [kind, start] of Object.entries(stores))
     });
 
     if (kind === 's3')
-      test('a write that its server forgets in a restart is worth another attempt', async () => {
+      test('an upload lost in a server restart is retryable', async () => {
         async function* blocks() {
-          // They are small, so that few are read ahead: the upload has begun by the last.
+          // Small chunks limit read-ahead, so the upload has started by the last one.
           for (let count = 0; count < 24; count++) yield large.subarray(0, 2 << 20);
           await server?.kill9();
           await server?.restart();
@@ -126,7 +126,7 @@ for (const [kind, start] of Object.entries(stores))
         assert.deepEqual(await namesIn('forgotten'), []);
       });
 
-    test('keeps nothing of a write during which its server dies', {
+    test('stores nothing if the server dies during a write', {
       skip: !server && 'it has none',
     }, async () => {
       const source = turning(() => server?.kill9());

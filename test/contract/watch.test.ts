@@ -15,15 +15,15 @@ const line = (type: string, object: object) => `${JSON.stringify({ type, object 
 const bookmark = (resourceVersion: string) => line('BOOKMARK', { metadata: { resourceVersion } });
 const gone = { kind: 'Status', code: 410, reason: 'Expired', message: 'too old resource version' };
 
-/** What the n-th list and the n-th watch answer; the last entry answers all that follow. */
+/** The responses to the n-th list and the n-th watch. The last entry repeats. */
 interface Play {
   lists: ((response: ServerResponse) => void)[];
   watches: ((response: ServerResponse) => void)[];
-  /** Called with the answer of each watch once the client has it. */
+  /** Called with each watch response once the client has it. */
   opened?: (response: ServerResponse) => void;
 }
 
-/** Plays the API, follows the watch until `enough`, and returns what was seen and asked. */
+/** Fakes the API, follows the watch until `enough`, and returns the events and requests. */
 async function follow(
   play: Play,
   enough: (seen: string[], lines: readonly unknown[]) => boolean,
@@ -103,10 +103,10 @@ const watchesOf = (asked: URL[]) => asked.filter((url) => url.searchParams.has('
 describe('the list-watch loop', { concurrency: true }, () => {
   const timers: NodeJS.Timeout[] = [];
   after(() => timers.forEach(clearTimeout));
-  /** Ends a watch that has stood for longer than one has to, by the time of the client: it may be late to hear of it. */
+  /** Ends a watch once it has exceeded the minimum duration as seen by the client, which may get the response late. */
   const endLater = (response: ServerResponse) => timers.push(setTimeout(() => response.end(), 2500));
 
-  test('lists, then watches from there, with bookmarks and a time limit asked for', async () => {
+  test('lists, then watches from there, requesting bookmarks and a timeout', async () => {
     const { seen, asked } = await follow(
       {
         lists: [(response) => reply(response, 200, list('7', pod('a', '5')))],
@@ -121,7 +121,7 @@ describe('the list-watch loop', { concurrency: true }, () => {
     assert.equal(watch?.searchParams.get('timeoutSeconds'), '50');
   });
 
-  test('a line that comes in pieces, in the middle of a character too, is one event', async () => {
+  test('a line split across chunks, even within a character, is one event', async () => {
     const bytes = Buffer.from(line('ADDED', { ...pod('b', '8'), note: 'Grüße' }));
     const cut = bytes.indexOf(0xc3) + 1;
     const { seen } = await follow(
@@ -140,7 +140,7 @@ describe('the list-watch loop', { concurrency: true }, () => {
     assert.deepEqual(seen, ['listed ', 'added b']);
   });
 
-  test('a watch that ends in order is renewed from the last bookmark, without a list and without a word', async () => {
+  test('a watch that ends cleanly resumes from the last bookmark, without a list or a log line', async () => {
     const { asked, lines } = await follow(
       {
         lists: [(response) => reply(response, 200, list('7'))],
@@ -160,11 +160,11 @@ describe('the list-watch loop', { concurrency: true }, () => {
     assert.deepEqual(lines, []);
   });
 
-  test('a watch that ends in order without ever having said a word is renewed without a list, and loses nothing', async () => {
+  test('a watch that ends cleanly without any event resumes without a list, and loses nothing', async () => {
     const { seen, asked } = await follow(
       {
         lists: [(response) => reply(response, 200, list('7'))],
-        // What the first may not have heard, the API tells the second, as that begins at the same version.
+        // The second watch starts at the same version, so it gets whatever the first missed.
         watches: [(response) => open(response), (response) => open(response, line('ADDED', pod('b', '8')))],
         opened: endLater,
       },
@@ -177,7 +177,7 @@ describe('the list-watch loop', { concurrency: true }, () => {
     );
   });
 
-  test('a quiet watch that a proxy cuts is renewed without a list and without a word', async () => {
+  test('an idle watch cut by a proxy resumes without a list or a log line', async () => {
     const { seen, lines } = await follow(
       {
         lists: [(response) => reply(response, 200, list('7'))],
@@ -190,7 +190,7 @@ describe('the list-watch loop', { concurrency: true }, () => {
     assert.deepEqual([seen, lines], [['listed ', 'added b'], []]);
   });
 
-  test('410 as an ERROR event leads to a list, without a word', async () => {
+  test('410 as an ERROR event causes a list, without a log line', async () => {
     const { seen, lines } = await follow(
       {
         lists: [
@@ -278,7 +278,7 @@ describe('the list-watch loop', { concurrency: true }, () => {
         watches: [
           (response) => {
             open(response);
-            // Again and again: it stands for a while before the outage is said to be over.
+            // Repeated, because the watch must be stable for a while before the outage is logged as over.
             const timer = setInterval(() => response.write(line('ADDED', pod('b', '8'))), 300);
             response.on('close', () => clearInterval(timer));
           },
@@ -291,7 +291,7 @@ describe('the list-watch loop', { concurrency: true }, () => {
     assert.equal(lines.length, 2, lines.join('\n'));
   });
 
-  test('an exception of the caller reaches the caller, and the connection is given back', async () => {
+  test("a caller's exception propagates, and the connection is released", async () => {
     const closed = Promise.withResolvers<void>();
     await assert.rejects(
       follow(

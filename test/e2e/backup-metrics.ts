@@ -1,13 +1,13 @@
 import { until } from '../support/wait.ts';
 import type { Stage } from './stage.ts';
 
-/** What a watcher says of the backups of a cluster, once it knows that the latest drill has failed: by the ends of the metrics' names. */
+/** A watcher's backup metrics for a cluster, by name suffix, once it has seen the latest drill fail. */
 export const metricsAfterFailedDrill = ({ operator, namespace }: Stage, cluster: string) =>
   until('the metrics tell of the drill', async () => {
     const [url = ''] = await operator.metricsUrls('watcher');
     const text = await fetch(url).then(
       (reply) => reply.text(),
-      // Another test may have ended that watcher.
+      // Another test may have killed that watcher.
       () => '',
     );
     const whose = `cluster_namespace="${namespace}",engine="\\w+",cluster="${cluster}"`;

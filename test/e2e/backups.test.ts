@@ -7,7 +7,9 @@ import { agentImage } from './bench/agent.ts';
 import { createCluster, specOf } from './cluster.ts';
 import { conditionOf, etcdCluster, openStage, statusOf } from './stage.ts';
 
-/** What backups promise whatever the database, on a cluster of one member. That they have all data, its life tells. */
+/**
+ * Engine-independent backup behaviour, on a one-member cluster. The lifecycle tests check that backups are complete.
+ */
 
 const seen = await openStage();
 const { stage } = seen;
@@ -28,7 +30,7 @@ const claim = (name: string) =>
 const isComplete = async (name: string) =>
   conditionOf(await stage.get('backups.quorate.io', name), 'Complete')?.status === 'True';
 
-/** Whoever has made this backup has seen a million keys. */
+/** Makes the backup report a million keys. */
 async function countMore(name: string): Promise<void> {
   const text = (await stage.get('backups.quorate.io', name))?.metadata.annotations?.[notesAnnotation];
   const notes = JSON.parse(text ?? '');
@@ -40,7 +42,7 @@ async function countMore(name: string): Promise<void> {
 await claim('backups');
 
 describe('backups', () => {
-  test('backups are made by a schedule, and old ones go; a drill proves that the last can be restored', async (t) => {
+  test('a schedule creates backups and prunes old ones; a drill restores the latest', async (t) => {
     const cluster = await createCluster(seen, t, 'kept', { size: 1, claims: true });
     const wants = (more: object) =>
       stage.apply(
@@ -83,8 +85,8 @@ describe('backups', () => {
     await cluster.finish();
   });
 
-  test('where the pod of a backup is lost, another one makes it', async () => {
-    // It waits for its claim until then: one that has done its work may be gone before anybody sees it.
+  test('a lost backup pod is replaced, and the backup completes', async () => {
+    // The missing PVC keeps the pod pending. Otherwise it could finish before the test sees it.
     await backup('interrupted', { to: { claim: { name: 'later' } } });
     const pod = 'interrupted-backup-1';
     await until('there is a pod', () => stage.get('pod', pod), limitMs);
@@ -95,7 +97,7 @@ describe('backups', () => {
     assert.match(String(location), /-2$/, 'the second attempt has made it');
   });
 
-  test('a backup that was damaged becomes no cluster, and replaces nothing', async () => {
+  test('a corrupt backup neither creates nor replaces a cluster', async () => {
     await backup('damaged');
     await until('it is complete', () => isComplete('damaged'), limitMs);
     const { location } = statusOf(await stage.get('backups.quorate.io', 'damaged'));

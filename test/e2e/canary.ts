@@ -6,11 +6,13 @@ import { type Service, services } from './bench/operator.ts';
 import { clusterKinds } from './kinds.ts';
 import type { Stage } from './stage.ts';
 
-/** Planted in every cluster of the tests: it must reach the members, and nothing that Quorate keeps, sends or says. */
+/**
+ * A secret planted in every test cluster. It must reach the members, but nothing that Quorate stores, sends or logs.
+ */
 export const canary = 'canary-3f9ac71e';
 export const canaryEnvironment = [{ name: 'CANARY', value: canary }];
 
-/** Fails where the canary is found anywhere; returns the places that were searched. */
+/** Fails if the canary has leaked; returns the places searched. */
 export async function checkCanary(stage: Stage): Promise<string[]> {
   const texts = await everythingSaid(stage);
   for (const [place, text] of texts) assert.ok(!text.includes(canary), `the canary is in ${place}`);
@@ -18,8 +20,7 @@ export async function checkCanary(stage: Stage): Promise<string[]> {
 }
 
 /**
- * Where Quorate keeps, sends or says anything, as text: all streams, all of Redis, the logs of all services,
- * their metrics, and what the observer has written to Kubernetes.
+ * All of Quorate's output as text: streams, Redis, service logs, metrics, and what the observer wrote to Kubernetes.
  */
 async function everythingSaid(stage: Stage): Promise<Map<string, string>> {
   return new Map([
@@ -73,7 +74,7 @@ async function metrics({ operator }: Stage): Promise<[string, string][]> {
   const read = async (url: string): Promise<[string, string]> => {
     return [`metrics of ${url}`, await (await fetch(url)).text()];
   };
-  // One that has just been started again does not listen yet, and one that has just ended never will.
+  // A process that has just restarted or exited does not listen.
   const readAll = async (service: Service) =>
     Promise.all((await operator.metricsUrls(service)).map(read)).catch(() => undefined);
   const told = services.map((service) => until(`metrics of ${service}`, () => readAll(service)));

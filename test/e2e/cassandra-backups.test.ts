@@ -8,12 +8,12 @@ import { storyteller } from './lives/life.ts';
 import { watchedLife } from './lives/living.ts';
 import { conditionOf, openStage } from './stage.ts';
 
-/** The files of a snapshot are loaded into tables that are made anew. So all that a schema can have must be made as it was. */
+/** Snapshot files are loaded into recreated tables, so every schema feature must be recreated exactly. */
 
 const seen = await openStage({ killsServices: true });
 const { stage } = seen;
 
-/** One time to live or a list of them, in units of 10,000 seconds: some time passes between two looks. */
+/** A TTL or a list of TTLs, in units of 10,000 seconds, because time passes between two reads. */
 function livesIn(value: Value): unknown {
   if (!value) return null;
   if (value.length === 4) return Math.round(value.readInt32BE() / 10_000);
@@ -70,7 +70,7 @@ describe('a backup of all kinds of data', () => {
     "INSERT INTO shop.people (id, town) VALUES (1, 'Ulm')",
     'CREATE TABLE IF NOT EXISTS shop.unused (id int PRIMARY KEY)',
   ];
-  /** Files of before still have their values. */
+  /** Older SSTables still hold the dropped values. */
   const dropped = ['DROP IF EXISTS (gone, again)', 'ADD IF NOT EXISTS again text'].map(
     (how) => `ALTER TABLE shop."Notes" ${how}`,
   );
@@ -94,10 +94,10 @@ describe('a backup of all kinds of data', () => {
     }
     return content;
   }
-  /** The pod is at work, and is not made again when all workers are killed. */
+  /** Checks that the running pod is not recreated when all workers are killed. */
   async function goesOnWithoutWorkers(pod: () => Promise<KubeObject | undefined>): Promise<void> {
     const { uid } = ((await cluster.until('its pod is there', pod)) as KubeObject).metadata;
-    // On a real Kubernetes, other tests need the same workers meanwhile.
+    // On a real Kubernetes, other tests share the workers.
     if (stage.bench.kubernetes === 'sandbox') await killWorkers();
     await cluster.until('it has ended', async () => {
       const present = await pod();
@@ -105,7 +105,7 @@ describe('a backup of all kinds of data', () => {
       return !present || ['Succeeded', 'Failed'].includes(phaseOf(present) ?? '');
     });
   }
-  /** Its pod is lost at the latest moment, so the next one finds all that the first has made. */
+  /** The restore pod is lost at the last moment, so its replacement finds everything already created. */
   async function isLoadedTwice(): Promise<void> {
     const loader = async () => (await stage.list('pods', `${labels.engine}=load`))[0];
     await again.until('a pod brings the backup in', loader);
@@ -123,7 +123,7 @@ describe('a backup of all kinds of data', () => {
   const tell = storyteller();
 
   tell(
-    'a larger ring has the same values, as old as they were, with TLS, killed workers and a second attempt',
+    'a restore into a larger ring keeps values and their age, with TLS, killed workers and a retry',
     async () => {
       await cluster.apply({
         members: 1,

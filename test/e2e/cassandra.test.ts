@@ -9,12 +9,15 @@ import { living } from './lives/living.ts';
 import { namesOf } from './look.ts';
 import { conditionOf, openStage } from './stage.ts';
 
-/** What the life of Cassandra does not tell: all that takes hours. Here it is slowed down, and all workers are killed in the middle of it. */
+/**
+ * Cassandra operations that take hours in production and that the lifecycle test does not cover. They are throttled
+ * here, and all workers are killed midway.
+ */
 
 const seen = await openStage({ killsServices: true });
 const { stage, watched } = seen;
 
-describe('a ring that grows from three to five, and back', () => {
+describe('a ring scales from three members to five, and back', () => {
   const cluster = living(seen, 'ring', cassandraLife);
   const { patch, rests, pods, until, resource, servesAll } = cluster;
   const ask = askerOf(cluster);
@@ -34,17 +37,17 @@ describe('a ring that grows from three to five, and back', () => {
   const tokensOf = async (member: string) =>
     textsOf((await ask(member, 'SELECT tokens FROM system.local'))[0]?.[0]).sort();
 
-  /** The condition tells how far it is. Then all workers are killed. */
+  /** Waits until the condition reports progress, then kills all workers. */
   async function isInterrupted(type: string, progress: RegExp): Promise<string> {
     const told = () => conditionOf(resource(), type)?.message ?? '';
     await until(`${type} says ${progress}`, () => progress.test(told()));
     const words = told();
-    // On a real Kubernetes, other tests need the same workers meanwhile.
+    // On a real Kubernetes, other tests share the workers.
     if (stage.bench.kubernetes === 'sandbox') await killWorkers();
     return words;
   }
 
-  /** What pods were told to do, in order. An empty command ends one. */
+  /** The commands sent to pods, in order. An empty command ends the previous one. */
   const commands = (from: number) =>
     watched
       .decisions('ring')
@@ -61,9 +64,9 @@ describe('a ring that grows from three to five, and back', () => {
 
   const tell = storyteller();
 
-  tell('three members have a keyspace whose new copies are still empty', async () => {
+  tell('three members have a keyspace whose new replicas are still empty', async () => {
     for (const object of cassandraLife.needs ?? []) await stage.apply(object);
-    // Whole files would be sent past the limit.
+    // Streaming entire SSTables would bypass the limit.
     await cluster.apply({ ...cassandraLife.spec, config: { stream_entire_sstables: false } });
     await rests(3);
     await ask('ring-1', `CREATE KEYSPACE IF NOT EXISTS bulk WITH ${copies(1)}`);
@@ -92,7 +95,7 @@ describe('a ring that grows from three to five, and back', () => {
     await servesAll();
   });
 
-  tell('two members join, one at a time, and then the older ones drop what they gave away', async (t) => {
+  tell('two members join one at a time, and then the older ones run cleanup', async (t) => {
     const from = passes();
     // The first of them is in its rack.
     await limitStreams('ring-1', 1);
@@ -112,7 +115,7 @@ describe('a ring that grows from three to five, and back', () => {
     await servesAll();
   });
 
-  tell('the successor of a lost member has its tokens', async (t) => {
+  tell('the replacement of a lost member has its tokens', async (t) => {
     const tokens = await tokensOf('ring-3');
     assert.equal(tokens.length, 16);
     await limitStreams('ring-1', 1);
@@ -124,7 +127,7 @@ describe('a ring that grows from three to five, and back', () => {
     await servesAll();
   });
 
-  tell('two members give their data away before they go, one at a time', async (t) => {
+  tell('two members are decommissioned one at a time', async (t) => {
     const from = passes();
     await limitStreams('ring-5', 1);
     await patch({ members: 3 });

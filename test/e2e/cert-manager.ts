@@ -5,7 +5,7 @@ import { issuedFor } from '../../libs/members/testing/issuer.ts';
 import { until } from '../support/wait.ts';
 import type { Stage } from './stage.ts';
 
-/** What cert-manager does as far as Quorate sees it, done by hand: real certificates, when a test says so. */
+/** A fake cert-manager that issues real certificates when a test asks. */
 
 const definitions = [resourceTypes.certificate, resourceTypes.certificateRequest].map(
   ({ group, version, kind, plural }) => ({
@@ -41,7 +41,7 @@ export function certManagerOn(stage: Stage) {
       await stage.kubectl('delete', 'crd', `${certificates}`, `${requests}`, '--ignore-not-found');
     },
     find: (name: string) => stage.get(`${certificates}`, name),
-    /** It has asked an issuer for the first time, who cannot issue it. */
+    /** The issuer fails the first request. */
     async fail(name: string, message: string): Promise<void> {
       const { kind, group, version } = resourceTypes.certificateRequest;
       await asked(name);
@@ -52,7 +52,7 @@ export function certManagerOn(stage: Stage) {
         status: { conditions: [{ type: 'Ready', status: 'False', reason: 'Pending', message }] },
       });
     },
-    /** The issuer has issued it, or has renewed it. Answers what is in the Secret. */
+    /** Issues or renews the certificate. Returns the Secret's data. */
     async issue(name: string, authority: Authority): Promise<Record<string, string>> {
       const entries = await issuedFor(await asked(name), authority);
       await stage.apply({

@@ -7,13 +7,13 @@ import { until } from '../support/wait.ts';
 import type { PodStatus } from './look.ts';
 import type { Stage } from './stage.ts';
 
-/** The certificates of members, whatever their engine. */
+/** Member certificates, for any engine. */
 
 const hourMs = 3_600_000;
 
 export const ipOf = (pod: KubeObject): string | undefined => (pod['status'] as PodStatus | undefined)?.podIP;
 
-/** The serial number of the certificate that a member shows to a client; none where it is too busy to. */
+/** The serial number of the certificate that a member presents; empty if the member is too busy. */
 function shownBy(pod: KubeObject, port: number): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect({ host: ipOf(pod) ?? '', port, rejectUnauthorized: false }, () => {
@@ -25,11 +25,11 @@ function shownBy(pod: KubeObject, port: number): Promise<string> {
   });
 }
 
-/** Whether all these members show the certificate with this serial number. */
+/** Whether all these members present the certificate with this serial number. */
 export const isShownBy = async (pods: KubeObject[], port: number, serialNumber: string): Promise<boolean> =>
   (await Promise.all(pods.map((pod) => shownBy(pod, port)))).every((shown) => shown === serialNumber);
 
-/** Gives the cluster a certificate that ends within an hour. Answers the serial number of the one that Quorate makes then. */
+/** Gives the cluster a certificate that expires within an hour. Returns the serial number of the renewed one. */
 export async function letRenew(stage: Stage, kind: string, cluster: string): Promise<string> {
   const secret = async (name: string) => entriesOf(await stage.get('secret', `${cluster}-${name}`));
   const { 'tls.crt': certificate = '', 'tls.key': key = '' } = await secret('ca');
@@ -42,7 +42,7 @@ export async function letRenew(stage: Stage, kind: string, cluster: string): Pro
   );
   const data = dataOf({ 'tls.crt': ending.certificate, 'tls.key': ending.key });
   await stage.kubectl('patch', 'secret', `${cluster}-tls`, '--type=merge', '-p', JSON.stringify({ data }));
-  // No event tells of a Secret: any change of the cluster does.
+  // Secrets are not watched, so trigger a reconcile by changing the cluster.
   await stage.kubectl('annotate', kind, cluster, 'example.com/look=now');
   return until('it is renewed', async () => {
     const { validTo, serialNumber } = new X509Certificate((await secret('tls'))['tls.crt'] ?? '');

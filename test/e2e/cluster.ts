@@ -14,56 +14,54 @@ import { checkNumbers, isGoing, lookOf, namesOf, type PodStatus } from './look.t
 import { conditionOf, etcdCluster, type Stage, statusOf } from './stage.ts';
 import { isReady, type Watched } from './watched.ts';
 
-/** A cluster that a test does something to, with a client that writes to it all the time. */
+/** A cluster under test, with a client that writes continuously. */
 export interface TestCluster {
   readonly name: string;
   readonly writer: Writer;
   /** Its pods by name; the newest is the last. */
   pods(): KubeObject[];
   pod(name: string): KubeObject;
-  /** The ids of etcd's own members, by the name that their peer URL says; sorted. */
+  /** The etcd member ids, by the name in the peer URL; sorted. */
   ids(): Promise<Record<string, string>>;
-  /** The same as the first member that answers remembers them, with or without a quorum. */
+  /** The same from the local view of the first member that responds; needs no quorum. */
   remembered(): Promise<Record<string, string>>;
-  /** The pods of the leader and of the others. */
   roles(): Promise<{ leader: string; followers: [string, string, ...string[]] }>;
   /** Sends a signal to the member's own process. */
   signal(pod: string, signal: NodeJS.Signals): Promise<void>;
-  /** Waits until etcd, Kubernetes and the status agree on exactly so many members, and nothing is left to do. */
+  /** Waits until etcd, Kubernetes and the status agree on this size, and nothing is left to do. */
   settled(size: number, limitMs?: number): Promise<void>;
-  /** Waits until its condition holds for this reason, in words that match. */
+  /** Waits until the condition is true with this reason and a matching message. */
   says(type: 'Blocked' | 'Degraded', reason: string, words: RegExp, limitMs?: number): Promise<void>;
-  /** Waits until it is settled, and neither says any more that it cannot be as asked for. */
+  /** Waits until the cluster is settled and neither Blocked nor Degraded. */
   healed(size: number, limitMs?: number): Promise<void>;
-  /** Waits for something about it; says what it looked like when that never happens. */
+  /** Waits for a condition; reports the cluster's state on timeout. */
   until(what: string, condition: () => unknown, limitMs?: number): Promise<void>;
-  /** Fails when a write that is acknowledged by now is missing, or when a number was used twice. */
+  /** Fails if an acknowledged write is missing or a member number was reused. */
   verify(): Promise<void>;
-  /** Ends the writing, and verifies. */
+  /** Stops the writer and verifies. */
   finish(): Promise<void>;
 }
 
 export interface TestClusterOptions {
   size?: number;
   claims?: boolean;
-  /** How long the writer rests after each write: with many clusters side by side, longer. */
+  /** The pause after each write. Use a longer one when many clusters run in parallel. */
   betweenWritesMs?: number;
-  /** How members are spoken to; without TLS unless told. */
+  /** Defaults to plaintext. */
   connect?: Connect;
 }
 
-/** A stage and all that happens on it. */
+/** A stage and its watches. */
 export interface Seen {
   stage: Stage;
   watched: Watched;
 }
 
-/** Whose end is the end of the writer: a test, or whatever else can be told. */
+/** The writer stops when its owner ends, e.g. a test. */
 export interface Owner {
   after(end: () => Promise<void>): void;
 }
 
-/** The spec of a cluster of the tests. */
 export const specOf = ({ size = 3, claims = false }: TestClusterOptions) => ({
   size,
   version: olderVersion,
@@ -74,7 +72,7 @@ export const specOf = ({ size = 3, claims = false }: TestClusterOptions) => ({
   },
 });
 
-/** Applies a cluster, of three unless told, and waits until it is settled. The writer begins at once. */
+/** Applies a cluster (three members by default) and waits until it is settled. The writer starts at once. */
 export async function createCluster(
   seen: Seen,
   owner: Owner,
@@ -87,7 +85,7 @@ export async function createCluster(
   return cluster;
 }
 
-/** The cluster of that name, which may still be on its way, with a writer that ends with the test. */
+/** Attaches to a cluster that may still be starting. The writer stops with the test. */
 export function adoptCluster(
   { stage, watched }: Seen,
   owner: Owner,
@@ -127,7 +125,7 @@ export function adoptCluster(
       throw new Error(`${name}: ${what}: never\n${lookOf(watched, name)}`, { cause: error });
     }
   };
-  // A cluster may come to rest before the writer, which waits after each failure, has its first write.
+  // The writer backs off after each failure, so the cluster may settle before the first write.
   const written = () => until(`${name} acknowledges a write`, () => writer.acknowledged() > 0);
   const verify = async () => {
     await written();
@@ -152,7 +150,7 @@ export function adoptCluster(
       return { leader, followers: [first, second, ...more] };
     },
     async signal(wanted, signal) {
-      // One that has just been started again is not known to the kubelet's status for a moment.
+      // The pod status lags briefly behind a restart.
       const isSent = async () => (await stage.node.signal([pod(wanted)], signal)) > 0;
       await until(`${wanted} has a process to send ${signal}`, isSent);
     },
@@ -181,7 +179,7 @@ export function adoptCluster(
   };
 }
 
-/** What is still in the way of a cluster at rest, or `undefined`. */
+/** Why the cluster is not settled yet, or `undefined`. */
 async function obstacleTo(
   watched: Watched,
   name: string,
@@ -221,7 +219,7 @@ async function obstacleTo(
   return undefined;
 }
 
-/** What a member answers; the connection is closed in any case. */
+/** Queries a member and always closes the connection. */
 async function ask<Answer>(
   connect: Connect,
   endpoint: string,
@@ -235,7 +233,7 @@ async function ask<Answer>(
   }
 }
 
-/** The first answer that any of them gives; on a busy machine, none may be able to for a while. */
+/** The first response of any member. On a busy machine, none may respond for a while. */
 const firstAnswerBy =
   (connect: Connect) =>
   async <Answer>(
@@ -258,13 +256,13 @@ const firstAnswerBy =
     }
   };
 
-/** As a quorum agrees on them. */
+/** A quorum read. */
 async function membersOf(client: EtcdClient): Promise<EtcdMember[]> {
   await client.readLinearizable();
   return client.members();
 }
 
-/** Who leads, as a member knows that reaches a quorum; while another one is elected, it may know of none. */
+/** The leader, according to a member that reaches a quorum. There may be none during an election. */
 async function leaderOf(client: EtcdClient): Promise<string> {
   await client.readLinearizable();
   const { leaderId } = await client.status();

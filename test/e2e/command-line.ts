@@ -7,8 +7,8 @@ import type { Stage } from './stage.ts';
 const main = join(import.meta.dirname, '../../services/cli/main.ts');
 
 /**
- * Runs `quorate` in a pipe, as a person would who has KUBECONFIG and NATS_URL set, and returns what it printed; with
- * no stage, where neither is to be found. Throws an error with what it said (`stderr`) and its exit code (`code`).
+ * Runs `quorate` without a TTY and returns stdout. KUBECONFIG and NATS_URL point to the stage, if there is one. On
+ * failure throws an error with `stderr` and the exit `code`.
  */
 export async function quorate(stage: Stage | undefined, ...args: string[]): Promise<string> {
   const { KUBECONFIG, NATS_URL, ...rest } = process.env;

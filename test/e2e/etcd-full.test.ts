@@ -10,7 +10,7 @@ import { adoptCluster, specOf } from './cluster.ts';
 import type { PodStatus } from './look.ts';
 import { conditionOf, etcdCluster, openStage } from './stage.ts';
 
-/** A database that is full, and what becomes of it when a person has done what the condition says. */
+/** etcd reaches its quota, and recovers when the user follows the condition's advice. */
 
 const seen = await openStage();
 const { stage, watched } = seen;
@@ -19,7 +19,7 @@ const { stage, watched } = seen;
 const quota = 16_000_000;
 const keys = Array.from({ length: 40 }, (_, number) => `fill/${number}`);
 
-/** Runs the commands that a condition tells people, as they do. */
+/** Runs the commands that the condition's message suggests. */
 async function follow(message: string): Promise<void> {
   const [command = ''] = /kubectl exec .* compact .* alarm disarm/.exec(message) ?? [];
   const path = [dirname(process.env['KUBECTL'] ?? ''), process.env['PATH']].join(':');
@@ -28,7 +28,7 @@ async function follow(message: string): Promise<void> {
   assert.match(stdout, /compacted revision/);
 }
 
-test('a full store is told, and heals by itself once most of it is deleted, or it may be larger', async (t) => {
+test('a full database is reported, and recovers once most data is deleted or the quota is raised', async (t) => {
   const options = { size: 3, claims: true };
   const cluster = adoptCluster(seen, t, 'full', options);
   const config = { 'quota-backend-bytes': quota };
@@ -74,7 +74,7 @@ test('a full store is told, and heals by itself once most of it is deleted, or i
     for (const key of keys) await client.delete(key);
   });
   await follow(conditionOf(watched.resource('full'), 'Degraded')?.message ?? '');
-  // The person may have taken the alarm back before anybody has looked. Then the next large value raises it again.
+  // The alarm may be disarmed before Quorate has seen it. The next large value then raises it again.
   const isDefragmented = async () => {
     await onFirst((client) => client.put('large', 'x'.repeat(500_000))).catch((error: unknown) => {
       if (!(error instanceof QuorateError)) throw error;

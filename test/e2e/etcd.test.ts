@@ -19,9 +19,8 @@ import { assertUntouched, fingerprint } from './untouched.ts';
 import { containerOf, isReady } from './watched.ts';
 
 /**
- * What is true of etcd alone, on real servers: two clusters, side by side, one whose members have their data on claims, and
- * one whose members lose it with their pods. What it has in common with all engines is told in the life of each
- * (lives/life.ts).
+ * etcd-specific behaviour on real servers. Two clusters run in parallel: one with PVCs, and one whose members lose
+ * their data with their pods. lives/life.ts covers what all engines share.
  */
 
 const seen = await openStage();
@@ -37,7 +36,7 @@ const scale = ({ name }: TestCluster, size: number) =>
 
 const uidsOf = (cluster: TestCluster) => cluster.pods().map(({ metadata }) => metadata.uid);
 
-/** Sends a signal by which a member has to be started again in its pod, and waits until it is back, as who it was. */
+/** Sends a signal that restarts a member in its pod, and waits until it is back with the same identity. */
 async function restarts(
   cluster: TestCluster,
   pod: string,
@@ -45,7 +44,7 @@ async function restarts(
   meanwhile?: () => Promise<void>,
 ): Promise<void> {
   const [ids, uids] = [await cluster.ids(), uidsOf(cluster)];
-  // Told by the container: a kubelet counts no restart where the one before was cleared away by then.
+  // Compare container ids: the kubelet counts no restart if the previous container was already removed.
   const container = containerOf(cluster.pod(pod));
   await cluster.signal(pod, signal);
   await meanwhile?.();
@@ -55,8 +54,8 @@ async function restarts(
 }
 
 /**
- * Takes these pods from a cluster, and waits until it is whole again: with the same members, or, of those whose data
- * is lost, with new ones under numbers that were never given before.
+ * Deletes these pods and waits until the cluster has recovered. Members that lost their data are replaced by new ones
+ * with unused numbers.
  */
 async function loses(
   cluster: TestCluster,
@@ -83,12 +82,12 @@ async function loses(
   for (const [name] of members.filter(isNew)) assert.ok(numberOf(name) > highest, `${name} is used again`);
 }
 
-/** As a node that is lost takes it: nobody waits for its end. */
+/** Like a node loss: no graceful shutdown. */
 const byForce = ['--force', '--grace-period=0', '--wait=false'];
 
 /**
- * Changes etcd's members by hand. It refuses in the first seconds after its members found each other; what was too slow
- * to be answered may have been done, which `isDone` tells.
+ * Changes the membership by hand. etcd refuses for a few seconds after the members have connected. A request that timed
+ * out may have succeeded, which `isDone` detects.
  */
 const changeMembers = (cluster: TestCluster, pod: string, isDone: RegExp, ...args: string[]) =>
   cluster.until(`etcdctl member ${args.join(' ')}`, async () => {
@@ -104,7 +103,7 @@ const changeMembers = (cluster: TestCluster, pod: string, isDone: RegExp, ...arg
   });
 
 describe('an etcd cluster', { concurrency: 4 }, () => {
-  describe('with claims', { concurrency: 1 }, () => {
+  describe('with PVCs', { concurrency: 1 }, () => {
     const options = { size: 5, claims: true };
     const cluster = adoptCluster(seen, { after }, 'kept', options);
     const manifest = etcdCluster(cluster.name, specOf(options));
@@ -116,21 +115,18 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       assert.equal(await stage.kubectl('exec', 'kept-1', '--', 'sh', '-c', 'echo $CANARY'), `${canary}\n`);
     });
 
-    chapter(
-      'two disks are lost at once, a claim and what another one held: both members are replaced',
-      async () => {
-        const lost = (await cluster.roles()).followers.slice(-2);
-        const [emptied = '', unclaimed = ''] = lost;
-        await loses(cluster, lost, 'they are replaced', async () => {
-          await cluster.signal(emptied, 'SIGSTOP');
-          await stage.node.empty(cluster.pod(emptied), '/var/etcd');
-          await stage.kubectl('delete', `pod/${emptied}`, `pvc/${unclaimed}`, ...byForce);
-        });
-      },
-    );
+    chapter('one PVC is deleted and another wiped at once: both members are replaced', async () => {
+      const lost = (await cluster.roles()).followers.slice(-2);
+      const [emptied = '', unclaimed = ''] = lost;
+      await loses(cluster, lost, 'they are replaced', async () => {
+        await cluster.signal(emptied, 'SIGSTOP');
+        await stage.node.empty(cluster.pod(emptied), '/var/etcd');
+        await stage.kubectl('delete', `pod/${emptied}`, `pvc/${unclaimed}`, ...byForce);
+      });
+    });
 
     chapter(
-      'somebody takes the labels off all that it has: they are put back, and every member stays',
+      'the labels are removed from all its objects: they are restored, and every member stays',
       async () => {
         const kinds = 'pods,persistentvolumeclaims,services,poddisruptionbudgets';
         const labelled = async () =>
@@ -153,7 +149,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       },
     );
 
-    chapter('somebody takes a member out of etcd, and changes a port: both are mended', async () => {
+    chapter('a member is removed from etcd and a port is changed by hand: both are repaired', async () => {
       const [expelled] = (await cluster.roles()).followers.slice(-1);
       const { leader } = await cluster.roles();
       const id = (await cluster.ids())[expelled ?? ''] ?? '';
@@ -169,29 +165,26 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       await cluster.until('the port is what it was', isMended);
     });
 
-    chapter(
-      'a version that there is not is tried: one member waits for it, until that is corrected',
-      async () => {
-        const [uids, ids] = [uidsOf(cluster), await cluster.ids()];
-        await patch(cluster, { version: '3.4.99' });
-        await cluster.says(
-          'Blocked',
-          'Upgrading',
-          /3\.4\.99 and does not start.*3\.4\.23 brings the member back/,
-        );
-        await cluster.until('all others are ready', () => cluster.pods().filter(isReady).length === 4);
-        await patch(cluster, { version: olderVersion });
-        await cluster.settled(5);
-        assert.deepEqual([uidsOf(cluster), await cluster.ids()], [uids, ids]);
-        assert.ok(cluster.writer.longestPauseMs() < 20_000, 'clients could always go on soon');
-        await cluster.finish();
-      },
-    );
+    chapter('a nonexistent version: one member waits for it until the spec is corrected', async () => {
+      const [uids, ids] = [uidsOf(cluster), await cluster.ids()];
+      await patch(cluster, { version: '3.4.99' });
+      await cluster.says(
+        'Blocked',
+        'Upgrading',
+        /3\.4\.99 and does not start.*3\.4\.23 brings the member back/,
+      );
+      await cluster.until('all others are ready', () => cluster.pods().filter(isReady).length === 4);
+      await patch(cluster, { version: olderVersion });
+      await cluster.settled(5);
+      assert.deepEqual([uidsOf(cluster), await cluster.ids()], [uids, ids]);
+      assert.ok(cluster.writer.longestPauseMs() < 20_000, 'clients could always go on soon');
+      await cluster.finish();
+    });
 
-    chapter('all that was decided is on record, and is decided so again; its secrets are not', async () => {
+    chapter('all decisions are recorded without secrets, and replay identically', async () => {
       const file = join(dir, 'kept.quorate');
       await quorate(stage, 'replay', `etcd/${stage.namespace}/kept`, '--since', '1h', '--export', file);
-      // It ends with an error where a pass differs.
+      // The command fails if a replayed reconcile differs.
       assert.match(
         await quorate(undefined, 'replay', '--from', file),
         /^\d{2,} passes replayed: \d+ equal$/m,
@@ -200,7 +193,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
     });
 
     chapter(
-      'all that happened to it is told once more: that changes nothing, for passes read the present',
+      'all its events are redelivered: nothing changes, because reconciles read the current state',
       async () => {
         const [before, known] = [await fingerprint(stage, 'kept'), watched.decisions('kept').length];
         const said = await quorate(
@@ -221,7 +214,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
     );
   });
 
-  describe('without claims', { concurrency: 1 }, () => {
+  describe('without PVCs', { concurrency: 1 }, () => {
     const cluster = adoptCluster(seen, { after }, 'light', {});
     const chapter = storyteller();
 
@@ -232,7 +225,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       await cluster.settled(3);
     });
 
-    chapter('the process of a member freezes: the others go on, and it is started again', async () => {
+    chapter('a member freezes: the others continue, and it is restarted', async () => {
       const [frozen] = (await cluster.roles()).followers;
       await restarts(cluster, frozen, 'SIGSTOP', async () => {
         const written = cluster.writer.acknowledged();
@@ -252,23 +245,20 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       );
     });
 
-    chapter(
-      'somebody adds a member that is not there, and takes the notes away: both are mended',
-      async () => {
-        const [before, { leader }] = [await cluster.ids(), await cluster.roles()];
-        const url = 'http://somebody.elsewhere.example:2380';
-        await changeMembers(cluster, leader, /already exists/, 'add', 'somebody', `--peer-urls=${url}`);
-        await cluster.until('the stranger is removed', async () => !('somebody' in (await cluster.ids())));
-        await stage.kubectl('annotate', 'etcd', 'light', `${notesAnnotation}-`);
-        await cluster.until('the notes are recorded again', async () => {
-          return (await stage.get('etcd', 'light'))?.metadata.annotations?.[notesAnnotation];
-        });
-        await cluster.settled(3);
-        assert.deepEqual(await cluster.ids(), before);
-      },
-    );
+    chapter('a nonexistent member is added and the stored state is removed: both are repaired', async () => {
+      const [before, { leader }] = [await cluster.ids(), await cluster.roles()];
+      const url = 'http://somebody.elsewhere.example:2380';
+      await changeMembers(cluster, leader, /already exists/, 'add', 'somebody', `--peer-urls=${url}`);
+      await cluster.until('the stranger is removed', async () => !('somebody' in (await cluster.ids())));
+      await stage.kubectl('annotate', 'etcd', 'light', `${notesAnnotation}-`);
+      await cluster.until('the notes are recorded again', async () => {
+        return (await stage.get('etcd', 'light'))?.metadata.annotations?.[notesAnnotation];
+      });
+      await cluster.settled(3);
+      assert.deepEqual(await cluster.ids(), before);
+    });
 
-    chapter('it is edited badly: nothing is done before that is corrected', async () => {
+    chapter('an invalid edit: nothing is done until it is corrected', async () => {
       const uids = uidsOf(cluster);
       await patch(cluster, { size: 5, pod: { labels: { etcd_cluster: 'other' } } });
       await cluster.says('Blocked', 'InvalidSpec', /spec\.pod\.labels: .*remove etcd_cluster/);
@@ -279,7 +269,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
     });
 
     chapter(
-      'two of three members are lost for good while it is paused: it says so, and touches nothing',
+      'two of three members are permanently lost while it is paused: it reports that, and changes nothing',
       async () => {
         const before = await cluster.remembered();
         const { leader, followers } = await cluster.roles();
@@ -291,18 +281,21 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
       },
     );
 
-    chapter('the last one is lost as well: it is never begun anew, and can be deleted', async () => {
-      await stage.kubectl('delete', 'pod', '-l', 'etcd_cluster=light', ...byForce);
-      await cluster.says('Blocked', 'QuorumLost', /every pod and every claim of its members is gone/);
-      await scale(cluster, 5);
-      assert.deepEqual(stepsDone(await morePasses(stage, watched, 'light', 2)), []);
-      assert.deepEqual(cluster.pods(), []);
-      await stage.kubectl('delete', 'etcd', 'light');
-      await cluster.until('nothing of it is left', () => watched.services('light').length === 0);
-    });
+    chapter(
+      'the last member is lost too: the cluster never bootstraps again, and can be deleted',
+      async () => {
+        await stage.kubectl('delete', 'pod', '-l', 'etcd_cluster=light', ...byForce);
+        await cluster.says('Blocked', 'QuorumLost', /every pod and every claim of its members is gone/);
+        await scale(cluster, 5);
+        assert.deepEqual(stepsDone(await morePasses(stage, watched, 'light', 2)), []);
+        assert.deepEqual(cluster.pods(), []);
+        await stage.kubectl('delete', 'etcd', 'light');
+        await cluster.until('nothing of it is left', () => watched.services('light').length === 0);
+      },
+    );
   });
 
-  test('one whose only disk is emptied does not begin again; deleted and created again at once it is a new one', async (t) => {
+  test('does not bootstrap again when its only disk is wiped; deleted and recreated at once, it is a new cluster', async (t) => {
     const options = { size: 1, claims: true };
     const cluster = await createCluster(seen, t, 'again', options);
     const { settled, until, finish } = cluster;
@@ -318,7 +311,7 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
     assert.equal(await stage.kubectl('exec', 'again-1', '--', 'etcdctl', 'get', '', '--prefix'), '');
   });
 
-  test('one with a variable that etcd cannot read says which and not its value, and begins when that is corrected', async (t) => {
+  test('reports an invalid variable by name, without its value, and starts once it is fixed', async (t) => {
     const cluster = adoptCluster(seen, t, 'variable', {});
     const etcdEnv = [{ name: 'ETCD_SNAPSHOT_COUNT', value: canary }];
     await stage.apply(etcdCluster('variable', { size: 1, version: olderVersion, pod: { etcdEnv } }));
@@ -326,12 +319,12 @@ describe('an etcd cluster', { concurrency: 4 }, () => {
     await cluster.says('Degraded', 'ContainerFailing', words);
     await patch(cluster, { pod: { etcdEnv: [{ name: 'ETCD_SNAPSHOT_COUNT', value: '10000' }] } });
     await cluster.settled(1);
-    // Whether it is told anywhere else is looked for at the end, as in every file.
+    // The canary check at the end of every file looks for other leaks.
     await stage.kubectl('delete', 'etcdcluster', 'variable', '--wait=false');
   });
 });
 
-test('no service has had an error to log', async () => {
+test('no service logged an error', async () => {
   for (const logs of await Promise.all(services.map(stage.operator.logs))) {
     for (const [name, lines] of logs) {
       const errors = lines.filter(({ level }) => level === 'error');

@@ -11,7 +11,7 @@ import { until } from '../support/wait.ts';
 import { adoptCluster } from './cluster.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 
-/** The first hour with Quorate: the example is applied, looked at, and used by the lines that people are told to type. */
+/** A new user's first hour: apply, inspect and use the example with the documented commands. */
 
 const name = 'example-etcd-cluster';
 const members = [1, 2, 3].map((number) => `${name}-${number}`);
@@ -31,7 +31,7 @@ test('the example becomes three ready members after kubectl apply', async (t) =>
 
 test('the status has every field that users of the etcd operator know', async () => {
   await cluster.settled(3);
-  // Of three that are ready one may be too slow to say so, for a moment.
+  // A ready member may briefly be too slow to respond.
   const resource = await until('all three are ready', () => {
     const now = watched.resource(name);
     return statusOf(now).readyMembers === 3 && conditionOf(now, 'Recovering')?.status === 'False' && now;
@@ -72,7 +72,7 @@ test('the status has every field that users of the etcd operator know', async ()
 });
 
 test('kubectl get etcd shows size, ready, version, phase and age', async () => {
-  // Of three that are ready one may be too slow to say so, for a moment.
+  // A ready member may briefly be too slow to respond.
   const [header, row] = await until('all three are ready', async () => {
     const lines = (await stage.kubectl('get', 'etcd')).split('\n').map((line) => line.split(/\s+/));
     return lines[1]?.[2] === '3' && lines;
@@ -81,7 +81,7 @@ test('kubectl get etcd shows size, ready, version, phase and age', async () => {
   assert.deepEqual(row?.slice(0, 5), [name, '3', '3', version, 'Running']);
 });
 
-test('kubectl explain teaches every field of the pod policy', async () => {
+test('kubectl explain describes every field of the pod policy', async () => {
   const text = await stage.kubectl('explain', 'etcdcluster.spec.pod');
   const known =
     'labels annotations nodeSelector affinity antiAffinity tolerations resources etcdEnv securityContext ' +
@@ -107,16 +107,16 @@ test('kubectl describe shows events that read like a log of what was done and wh
     `ApplyService service ${name}-client: clients reach the ready members through it`,
     `ApplyBudget disruption budget ${name}: 2 pods must stay ready when nodes are drained`,
   ];
-  // Each of several observers writes the events of other passes: the last may be there before the first.
+  // Several observers write the events of different reconciles, so events may arrive out of order.
   const log = await until('the events are written', async () => {
-    // That members have begun is noted as soon as each is ready.
+    // A member's bootstrap is recorded as soon as the member is ready.
     const lines = eventLines(await stage.kubectl('describe', 'etcd', name)).filter(
       (line) => !line.startsWith('NoteBegun '),
     );
     return lines.length > wanted.length && lines;
   });
   assert.deepEqual(log.slice(0, wanted.length), wanted);
-  // A member that is too slow to answer is told of as well, and no step follows from it.
+  // A slow member also causes an event, but no step.
   const turns = log.slice(wanted.length);
   assert.ok(turns.some((line) => /^Available [23] of 3 voting members reach quorum$/.test(line)));
   for (const line of turns) assert.match(line, /^(Available|Unavailable|Recovering|Recovered) /);
@@ -179,7 +179,7 @@ test('kubectl logs shows the log of etcd itself', async () => {
   assert.equal((await stage.kubectl('logs', `${name}-1`, '--tail=1')).trim().split('\n').length, 1);
 });
 
-/** Runs one line as a person's shell would, in a second terminal; `quorate up` would be found by its folder. */
+/** Runs one line in a shell, as in a second terminal; `quorate up` would be found by its folder. */
 function begin(line: string) {
   const { KUBECONFIG, NATS_URL, ...environment } = process.env;
   const programs = [dirname(environment['KUBECTL'] ?? ''), resolve('node_modules/.bin')];
@@ -190,7 +190,7 @@ function begin(line: string) {
 
 const shell = async (line: string): Promise<string> => (await begin(line)).stdout;
 
-/** The console runs until Ctrl-C. What its page does, test/console judges. */
+/** The console runs until Ctrl-C. test/console tests its page. */
 async function assertServesPage(): Promise<void> {
   // Without npx, which would not pass the signal on.
   const running = begin(`exec '${process.execPath}' node_modules/.bin/quorate ui --no-open`);
@@ -208,7 +208,7 @@ async function assertServesPage(): Promise<void> {
   await running;
 }
 
-/** What each line must have printed, by how it begins: a line without an entry here fails the test. */
+/** The expected output by command prefix. A command without an entry fails the test. */
 const expected: Record<string, RegExp> = {
   'kubectl apply': /example-etcd created/,
   'kubectl get': /example-etcd-cluster/,
@@ -230,7 +230,7 @@ async function assertWorks(line: string): Promise<void> {
 
 const isCommand = (line: string) => /^(kubectl|npx) /.test(line);
 
-// They are many, and each is a process of its own: three minutes, measured beside two other files.
+// Many commands, each a separate process: three minutes, measured in parallel with two other files.
 test('every command of the README and the quickstart works as written, and then all that npm start suggests', {
   timeout: 600_000,
 }, async () => {
@@ -239,7 +239,7 @@ test('every command of the README and the quickstart works as written, and then 
   const blocks = [...text.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, block = '']) => block);
   const inline = [...text.matchAll(/`((?:kubectl|npx quorate) [^`]+)`/g)].map(([, line = '']) => line);
   const lines = [...blocks.join('').split('\n'), ...inline].map((line) => line.trim());
-  // Those for an installed Quorate are judged by real/installed.test.ts.
+  // real/installed.test.ts covers the commands for an installed Quorate.
   const isOfExample = (line: string) => isCommand(line) && !/^kubectl \w+$|--namespace quorate /.test(line);
   const commands = lines.filter(isOfExample);
   assert.ok(commands.length >= 6, `found ${commands.length} command lines`);
@@ -251,7 +251,7 @@ test('every command of the README and the quickstart works as written, and then 
     .map((line) => line.trim())
     .filter(isCommand);
   assert.equal(toTry.length, 5);
-  // Watching never ends by itself; looking once shows the same.
+  // --watch never exits, and a single run shows the same.
   for (const line of toTry) await assertWorks(line.replace(' --watch', ''));
   await cluster.settled(5);
   await cluster.finish();

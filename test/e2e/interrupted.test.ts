@@ -19,26 +19,26 @@ import { conditionOf, openStage, statusOf } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';
 
 /**
- * Backups to a store, and all ways back, which somebody interrupts in the middle while clients write. The engines go side by side
- * and in step, since they have the same workers.
+ * Backups to object storage and every kind of restore, interrupted midway while clients write. The engines run in
+ * lockstep because they share the workers.
  */
 
 const seen = await openStage({ killsServices: true });
 const { stage, watched } = seen;
 
-/** More than a store takes in one piece, and they cannot be made smaller. */
+/** Incompressible, and too large for a single-part upload. */
 const large = new Map(
   Array.from({ length: 40 }, (_, number) => [`large/${number}/`, randomBytes(250_000).toString('hex')]),
 );
 
-/** So much passes before each interruption, in bytes: far less than any shard has. */
+/** Transferred before each interruption; far less than any shard holds. */
 const middleBytes = 2 << 20;
 
 interface Engine {
   life: Life;
-  /** What another cluster has of its own, and how many members that makes. */
+  /** The spec overrides and member count of the restored cluster. */
   copy: { spec: object; members: number };
-  /** Without these members it cannot go on. */
+  /** The members that the cluster cannot survive losing. */
   needed(pods: KubeObject[]): Promise<KubeObject[]>;
 }
 
@@ -56,7 +56,7 @@ const engines: Record<string, Engine> = {
   },
 };
 
-/** A cluster that clients write to, with a store of its own. */
+/** A cluster with writers and its own object store. */
 const sideOf = async ([name, engine]: [string, Engine]) => ({
   ...engine,
   ...(await startStoreForPods(stage)),
@@ -74,7 +74,7 @@ const own = (kind: string, name: string, spec: object) =>
   stage.apply({ apiVersion: 'quorate.io/v1alpha1', kind, metadata: { name }, spec });
 const requestOf = (kind: 'backups' | 'restores', name: string) => stage.get(`${kind}.quorate.io`, name);
 
-/** Waits until the request is complete, and answers its status. */
+/** Waits until the request is complete, and returns its status. */
 async function completed({ cluster }: Side, kind: 'backups' | 'restores', name: string) {
   const hasEnded = () =>
     watched
@@ -89,7 +89,7 @@ async function completed({ cluster }: Side, kind: 'backups' | 'restores', name: 
   return statusOf(await requestOf(kind, name));
 }
 
-/** Who is killed. `owner` tells of each side whose pods speak to the store. */
+/** The kill targets. `owner` gives, per side, the owner of the pods that use the store. */
 const kills = {
   worker: () => (stage.bench.kubernetes === 'sandbox' ? killWorkers() : killWorkerPods(stage)),
   pod: (owner: (side: Side) => string) =>
@@ -122,8 +122,8 @@ const untilCut = () => each(({ cluster, link }) => cluster.until('it is in the m
 const mend = () => each(async ({ link }) => link.mend());
 
 /**
- * What has begun meets all three. Nothing passes to or from the store while one is killed. The store is last: else the pod might be
- * killed before it has noticed.
+ * Applies all three kills to the running operation, pausing store traffic during each. The store is last: otherwise the
+ * pod might be killed before it notices.
  */
 async function killAll(owner: (side: Side) => string): Promise<void> {
   await untilCut();
@@ -135,7 +135,7 @@ async function killAll(owner: (side: Side) => string): Promise<void> {
   await kills.store();
 }
 
-/** Does it with a client of the cluster, and again where a member was too busy. */
+/** Retries if a member was too busy. */
 async function withClient(
   { life, pods, until }: Living,
   use: (client: Store) => Promise<unknown>,
@@ -154,7 +154,7 @@ async function withClient(
   });
 }
 
-/** The cluster has all that was acknowledged before this backup, and nothing of what came after all backups. */
+/** The cluster has every write acknowledged before this backup, and none from after the last backup. */
 async function assertHas(cluster: Living, { promised }: Side, backup: string): Promise<void> {
   const verify = promised.get(backup);
   assert.ok(verify);
@@ -166,7 +166,7 @@ async function assertHas(cluster: Living, { promised }: Side, backup: string): P
   });
 }
 
-/** Waits until the members of before end. From then on it is the new ones that speak to the store. */
+/** Waits until the old members terminate. From then on only the new ones use the store. */
 async function untilReplaced(side: Side, before: KubeObject[]): Promise<void> {
   const { until, pods } = side.cluster;
   const isLeft = (pod: KubeObject) => uidsOf(before).includes(pod.metadata.uid) && !isGoing(pod);
@@ -174,7 +174,7 @@ async function untilReplaced(side: Side, before: KubeObject[]): Promise<void> {
   cutSoon(side);
 }
 
-/** It serves what the backup has, and keeps what is written from now on. */
+/** The cluster serves the backup's data and keeps new writes. */
 async function assertBack(side: Side, backup: string): Promise<void> {
   const { cluster, life } = side;
   await cluster.rests(life.members);
@@ -184,7 +184,7 @@ async function assertBack(side: Side, backup: string): Promise<void> {
   await cluster.servesAll();
 }
 
-/** The files of a backup that have its data. */
+/** The data files of a backup. */
 async function filesOf({ files }: Side, backup: string): Promise<string[]> {
   const folder = join(dirname(files), String(statusOf(await requestOf('backups', backup))['location']));
   return (await readdir(folder)).filter((name) => /\.r?db/.test(name)).map((name) => join(folder, name));
@@ -211,7 +211,7 @@ describe('a worker, the pod and the store are killed in the middle', {
   });
 
   for (const victim of ['worker', 'pod', 'store'] as const)
-    chapter(`of a backup, which shows how far it is: the ${victim}`, async () => {
+    chapter(`of a backup, which reports its progress: the ${victim}`, async () => {
       const isEncrypted = victim === 'pod';
       await each(async (side) => {
         const { name, cluster, endpoint, promised } = side;
@@ -306,68 +306,62 @@ describe('a worker, the pod and the store are killed in the middle', {
     });
   });
 
-  chapter(
-    'a backup that was damaged is refused before anything is touched, and fails its drill',
-    async () => {
-      await each(async (side) => {
-        const { name, cluster } = side;
-        const [backup, pods] = [without(side, 'store'), uidsOf(cluster.pods())];
-        const file = await open((await filesOf(side, backup)).sort().at(-1) ?? '', 'r+');
-        await file.write('damaged', middleBytes).finally(() => file.close());
-        await own('Restore', `${name}-refused`, { backup, cluster: { name, replace: true } });
-        const refusal = async () => conditionOf(await requestOf('restores', `${name}-refused`), 'Complete');
-        await cluster.until('it is refused', async () => (await refusal())?.reason === 'BackupUnfit');
-        assert.match((await refusal())?.message ?? '', /is as it was: .*not what was kept/);
-        await own('Restore', `${name}-failing`, {
-          backup,
-          cluster: { name: `${name}-failing` },
-          drill: true,
-        });
-        const proof = () => conditionOf(cluster.resource(), 'RestoreProven');
-        await cluster.until('its drill has failed', () => proof()?.status === 'False');
-        assert.match(proof()?.message ?? '', /cannot be restored: .*not what was kept/);
-        await cluster.servesAll();
-        assert.deepEqual(uidsOf(cluster.pods()), pods);
+  chapter('a corrupt backup is rejected before anything changes, and fails its drill', async () => {
+    await each(async (side) => {
+      const { name, cluster } = side;
+      const [backup, pods] = [without(side, 'store'), uidsOf(cluster.pods())];
+      const file = await open((await filesOf(side, backup)).sort().at(-1) ?? '', 'r+');
+      await file.write('damaged', middleBytes).finally(() => file.close());
+      await own('Restore', `${name}-refused`, { backup, cluster: { name, replace: true } });
+      const refusal = async () => conditionOf(await requestOf('restores', `${name}-refused`), 'Complete');
+      await cluster.until('it is refused', async () => (await refusal())?.reason === 'BackupUnfit');
+      assert.match((await refusal())?.message ?? '', /is as it was: .*not what was kept/);
+      await own('Restore', `${name}-failing`, {
+        backup,
+        cluster: { name: `${name}-failing` },
+        drill: true,
       });
-    },
-  );
+      const proof = () => conditionOf(cluster.resource(), 'RestoreProven');
+      await cluster.until('its drill has failed', () => proof()?.status === 'False');
+      assert.match(proof()?.message ?? '', /cannot be restored: .*not what was kept/);
+      await cluster.servesAll();
+      assert.deepEqual(uidsOf(cluster.pods()), pods);
+    });
+  });
 
-  chapter(
-    'of a recovery, in which a person chooses a backup after too much is lost: the worker',
-    async () => {
-      const keyOf = ({ life, name }: Side) => `${life.engine}/${stage.namespace}/${name}`;
-      await each(async (side) => {
-        const { name, cluster } = side;
-        const lost = (await side.needed(cluster.pods())).map(({ metadata }) => metadata.name);
-        assert.equal(lost.length, 2);
-        // kubectl deletes one after the other, and a member that is lost alone is replaced.
-        await cluster.patch({ paused: true });
-        await cluster.until('it is paused', () => watched.decisions(name).at(-1)?.plan?.reason === 'Paused');
-        await stage.kubectl('delete', 'pod,pvc', ...lost, '--force', '--grace-period=0');
-        await cluster.patch({ paused: false });
-        const isStuck = () =>
-          conditionOf(cluster.resource(), 'Blocked')?.status === 'True' &&
-          /no pod and no claim/.test(statusOf(cluster.resource()).blocked?.evidence ?? '') &&
-          conditionOf(cluster.resource(), 'Available')?.status === 'False';
-        await cluster.until('it cannot go on', isStuck);
-        const way = `It loses all since .* ago.\n +quorate recover ${keyOf(side)} --with ${without(side, 'worker')}\n`;
-        assert.match(await quorate(stage, 'recover', keyOf(side)), RegExp(way));
-      });
-      const interrupt = async () => {
-        await each((side) => untilReplaced(side, side.cluster.pods()));
-        await untilCut();
-        await kills.worker();
-        await mend();
-      };
-      const recover = async (side: Side) => {
-        const chosen = ['--with', without(side, 'worker'), '--confirm', side.name];
-        assert.match(await quorate(stage, 'recover', keyOf(side), ...chosen), /has begun with the backup\n$/);
-      };
-      await Promise.all([interrupt(), each(recover)]);
-      await each(async (side) => {
-        await assertBack(side, without(side, 'worker'));
-        await side.cluster.finish();
-      });
-    },
-  );
+  chapter('of a manual recovery from a backup after a permanent loss: the worker', async () => {
+    const keyOf = ({ life, name }: Side) => `${life.engine}/${stage.namespace}/${name}`;
+    await each(async (side) => {
+      const { name, cluster } = side;
+      const lost = (await side.needed(cluster.pods())).map(({ metadata }) => metadata.name);
+      assert.equal(lost.length, 2);
+      // kubectl deletes one at a time, and a single lost member would be replaced.
+      await cluster.patch({ paused: true });
+      await cluster.until('it is paused', () => watched.decisions(name).at(-1)?.plan?.reason === 'Paused');
+      await stage.kubectl('delete', 'pod,pvc', ...lost, '--force', '--grace-period=0');
+      await cluster.patch({ paused: false });
+      const isStuck = () =>
+        conditionOf(cluster.resource(), 'Blocked')?.status === 'True' &&
+        /no pod and no claim/.test(statusOf(cluster.resource()).blocked?.evidence ?? '') &&
+        conditionOf(cluster.resource(), 'Available')?.status === 'False';
+      await cluster.until('it cannot go on', isStuck);
+      const way = `It loses all since .* ago.\n +quorate recover ${keyOf(side)} --with ${without(side, 'worker')}\n`;
+      assert.match(await quorate(stage, 'recover', keyOf(side)), RegExp(way));
+    });
+    const interrupt = async () => {
+      await each((side) => untilReplaced(side, side.cluster.pods()));
+      await untilCut();
+      await kills.worker();
+      await mend();
+    };
+    const recover = async (side: Side) => {
+      const chosen = ['--with', without(side, 'worker'), '--confirm', side.name];
+      assert.match(await quorate(stage, 'recover', keyOf(side), ...chosen), /has begun with the backup\n$/);
+    };
+    await Promise.all([interrupt(), each(recover)]);
+    await each(async (side) => {
+      await assertBack(side, without(side, 'worker'));
+      await side.cluster.finish();
+    });
+  });
 });

@@ -17,13 +17,16 @@ import { storyteller } from './lives/life.ts';
 import { watchedLife } from './lives/living.ts';
 import { conditionOf, openStage } from './stage.ts';
 
-/** What the life of Kafka does not tell. `MIB=2048` moves that much in place of 64, and prints how long producers had to wait. */
+/**
+ * What Kafka's lifecycle test does not cover. `MIB=2048` moves that many MiB instead of 64, and prints how long
+ * producers waited.
+ */
 
 const seen = await openStage({ killsServices: true });
 const { stage, watched } = seen;
 const mib = Number(process.env['MIB'] ?? 64);
 
-/** Tries until it is done: leaders and coordinators come a moment after their topics. */
+/** Retries, because leaders and coordinators appear shortly after their topics. */
 const once = <Answer>(what: string, work: () => Promise<Answer>) =>
   until(
     what,
@@ -35,7 +38,7 @@ const once = <Answer>(what: string, work: () => Promise<Answer>) =>
     120_000,
   ).then(({ answer }) => answer, work);
 
-describe('controllers with pods of their own, and partitions that move', () => {
+describe('dedicated controllers and partition reassignment', () => {
   const name = 'apart';
   const cluster = watchedLife(seen, name, kafkaLife);
   const { apply, patch, rests, pods, resource } = cluster;
@@ -67,7 +70,7 @@ describe('controllers with pods of their own, and partitions that move', () => {
   const count = (mib * 2) / partitions;
   const tell = storyteller();
 
-  tell('each group has its own volumes and budget, and clients come to brokers alone', async (t) => {
+  tell('each group has its own volumes and PDB, and clients connect only to brokers', async (t) => {
     const topics = [
       { name: topic, partitions },
       { name: 'stream', partitions: 6 },
@@ -97,7 +100,7 @@ describe('controllers with pods of their own, and partitions that move', () => {
     await goesOn(t);
   });
 
-  tell('the controller that leads is lost with its disk: another one votes in its place', async (t) => {
+  tell('the active controller is lost with its disk: a new voter replaces it', async (t) => {
     const lost = cluster.leader();
     await cluster.loses(`pvc/${lost}`, `pod/${lost}`);
     await rests(6);
@@ -105,7 +108,7 @@ describe('controllers with pods of their own, and partitions that move', () => {
     await goesOn(t);
   });
 
-  tell('partitions move within their limit, tell how far they are, and can be paused', async (t) => {
+  tell('reassignment is throttled, reports its progress, and can be paused', async (t) => {
     await patch({ members: 5, moveRate: '10Ki' });
     const progress = () => conditionOf(resource(), 'Scaling')?.message ?? '';
     await cluster.until(
@@ -126,7 +129,7 @@ describe('controllers with pods of their own, and partitions that move', () => {
     async (t) => {
       await patch({ moveRate: '10Ki' });
       await cluster.until('they are on their way again', () => (told()?.partitions.moving ?? 0) > 0);
-      // On a real Kubernetes, other tests need the same workers meanwhile.
+      // On a real Kubernetes, other tests share the workers.
       if (stage.bench.kubernetes === 'sandbox') await killWorkers();
       await patch({ moveRate: '50Mi' });
       await rests(8);
@@ -137,7 +140,7 @@ describe('controllers with pods of their own, and partitions that move', () => {
     },
   );
 
-  tell('two brokers are emptied before they leave, and all messages are there', async (t) => {
+  tell('two brokers are drained before removal, and no message is lost', async (t) => {
     await patch({ members: 3 });
     await rests(6);
     assert.deepEqual(
@@ -232,7 +235,7 @@ describe('a backup of a cluster with TLS and users', () => {
     );
   });
 
-  tell('it has what consumers get, the settings of topics, and how far each group was', async () => {
+  tell('it has the consumable messages, the topic configs and the group offsets', async () => {
     const headers = new Map([[Buffer.from('trace'), Buffer.from('7')]]);
     const first = [
       record('old', { timestamp: 1_000_000n }),
@@ -261,7 +264,7 @@ describe('a backup of a cluster with TLS and users', () => {
     const ofFirst = <Rest>(rest: Rest) => [{ name: topic, partitions: [{ partitionIndex: 0, ...rest }] }];
     await ask((connection) => kafka.deleteRecordsV2.api.async(connection, ofFirst({ offset: 1n }), 5000));
     await ask((connection) => kafka.findCoordinatorV4.api.async(connection, 0, ['mail']));
-    // It has read "old", "a" and "b", and passed what was aborted.
+    // The group has read "old", "a" and "b", and skipped the aborted records.
     const position = ofFirst({ committedOffset: 4n, committedLeaderEpoch: -1 });
     await ask((connection) => kafka.offsetCommitV8.api.async(connection, 'mail', -1, '', null, position));
 
@@ -282,7 +285,8 @@ describe('a backup of a cluster with TLS and users', () => {
     await own('Backup', { cluster: { kind: 'Kafka', name: 'kept' }, ...place });
     await stage.kubectl('wait', '--for=condition=Complete', 'backups.quorate.io/kept', '--timeout=280s');
 
-    // Without its key, the pod that brings it waits. Meanwhile the topic gets what an attempt that broke off would have left.
+    // Without its key, the restore pod waits. Meanwhile, write what an interrupted attempt would have left in the
+    // topic.
     await stage.kubectl('delete', 'secret', 'key');
     const spec = { version: kafkaLife.upgrade.version };
     await own('Restore', { backup: 'kept', cluster: { name: 'again', spec } });
@@ -344,7 +348,7 @@ describe('a backup of a cluster with TLS and users', () => {
     );
   });
 
-  tell('controllers and brokers of their own are upgraded', async () => {
+  tell('dedicated controllers and brokers are upgraded', async () => {
     await cluster.patch({ ...kafkaLife.upgrade.spec, featuresAfter: 0 });
     await cluster.until('its features are used', () =>
       /"features":"4\./.test(cluster.resource()?.metadata.annotations?.['quorate.io/notes'] ?? ''),

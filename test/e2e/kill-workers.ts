@@ -6,7 +6,7 @@ import { realBenchOf } from './bench/bench.ts';
 import type { Stage } from './stage.ts';
 import { isReady } from './watched.ts';
 
-/** Kills all workers of this file's own sandbox, and waits for new ones. These know nothing but what Kubernetes has. */
+/** Kills all workers of this file's own sandbox and waits for new ones, which know only what is in Kubernetes. */
 export async function killWorkers(): Promise<void> {
   const workers = () =>
     descendantsOf(process.pid).filter(({ command }) => command.includes('services/worker/'));
@@ -17,7 +17,7 @@ export async function killWorkers(): Promise<void> {
   await until('there are new ones', () => workers().length === killed.length);
 }
 
-/** The same on a real Kubernetes, for a file that runs alone there. Their pods go, too: else each start would wait longer. */
+/** The same on a real Kubernetes, for a file that runs alone. Also deletes the pods, to avoid the restart backoff. */
 export async function killWorkerPods(stage: Stage): Promise<void> {
   const workers = [
     '--namespace',

@@ -10,14 +10,14 @@ const seen = await openStage();
 await shareCpuEvenly(seen.stage);
 const results: { engine: string; phases: Results }[] = [];
 
-// With more at a time, two cores do not let members answer in time.
+// With higher concurrency, members time out on two cores.
 describe('the lifecycle of a cluster', { concurrency: 3 }, () => {
   for (const [name, life] of chosenLives())
     describe(`${name} (${life.engine})`, { concurrency: 1 }, () => {
       results.push({ engine: life.engine, phases: tellLife(seen, name, life) });
     });
 
-  // `npm run test:release` asks for it.
+  // Set by `npm run test:release`.
   if (process.env['UPDATE_README']) after(updateReadme);
 });
 

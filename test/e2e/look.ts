@@ -4,9 +4,9 @@ import type { KubeObject } from '../../libs/kube/object.ts';
 import { memberNumber } from '../../libs/members/names.ts';
 import { notesAnnotation, parseNotes } from '../../libs/members/state.ts';
 import { isReady, type Watched } from './watched.ts';
-/** What can be seen of any cluster in Kubernetes, whatever its engine. */
+/** Observations of a cluster in Kubernetes, for any engine. */
 
-/** What there is of it and what was decided last, for a person who reads of a failure. */
+/** The cluster's objects and last decision, for failure messages. */
 export function lookOf(watched: Watched, name: string): string {
   const pods = watched.pods(name).map((pod) => {
     const { phase, containerStatuses } = pod['status'] as PodStatus;
@@ -26,7 +26,7 @@ export function lookOf(watched: Watched, name: string): string {
   return [...pods, ...claims, ...passes].join('\n');
 }
 
-/** A number that was ever used by a member with data was never given to another. */
+/** Checks that the number of a member with data was never reused. */
 export function checkNumbers(watched: Watched, name: string): void {
   const carriers = watched.carriers(name);
   for (const [member, uids] of carriers) assert.equal(uids.size, 1, `${member} has begun twice`);

@@ -2,8 +2,8 @@ import { until } from '../support/wait.ts';
 import { type Stage, statusOf } from './stage.ts';
 
 /**
- * Deletes with kubectl, by force, what a cluster is to lose at once. It is paused meanwhile: kubectl deletes one after the
- * other, and a member that is lost alone is replaced.
+ * Force-deletes objects as one simultaneous loss. The cluster is paused meanwhile: kubectl deletes one at a time, and a
+ * single lost member would be replaced.
  */
 export async function loseAtOnce(stage: Stage, name: string, ...what: string[]): Promise<void> {
   const pause = (paused: boolean) =>

@@ -23,12 +23,12 @@ import { summaryOf } from './run/summary.ts';
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => stop.abort());
 
-/** Whether something that was made could not be taken away. */
+/** Whether cleanup failed. */
 let leftBehind = false;
 
 const title = (text: string) => console.log(styleText('bold', `\n── ${text}`));
 
-/** What each part took, in its order. */
+/** The duration of each part, in order. */
 const took: string[] = [];
 
 async function timed<Result>(part: string, work: () => Promise<Result>): Promise<Result> {
@@ -44,8 +44,8 @@ async function timed<Result>(part: string, work: () => Promise<Result>): Promise
 const filesAtOnce = { sandbox: 3, real: 2 };
 
 /**
- * These run when all others have ended, one by one: they take away a node, or put another Quorate in place; and the lives,
- * the interrupted restores and a ring of five are each as much as two cores can carry.
+ * These run one by one after all others. They remove a node or replace Quorate, or they saturate two cores: the
+ * lifecycles, the interrupted restores and the five-member ring.
  */
 const alone: Record<'sandbox' | 'real', string[]> = {
   sandbox: ['cassandra', 'mishaps', 'stalls'],
@@ -65,20 +65,17 @@ const alone: Record<'sandbox' | 'real', string[]> = {
 };
 
 /**
- * These run one by one when the rights are judged. They take accounts away, of the console or by a change of the size, and pods are
- * refused as they end.
+ * These run one by one after the RBAC check. They delete service accounts (the console's, or by changing the size), so
+ * terminating pods get Forbidden errors.
  */
 const last = ['console', 'sizes'];
 
-/** Beside each other, these leave their members too little of two cores. Who names files has thought of that. */
+/** In parallel, these starve their members on two cores. Not applied when files are named explicitly. */
 const heavy = ['life', 'smoke', 'pages', 'kafka', 'cassandra'];
 
 const isLong = (file: string): boolean => ['pages', 'life'].includes(nameOf(file));
 
-/**
- * They compare a forecast with what is done then, or are about what databases do with their data. Nothing of that is a matter of Kubernetes,
- * so there they run where they are named.
- */
+/** These test forecasts or database internals, not Kubernetes. On a real Kubernetes they run only when named. */
 const sandboxOnly = [
   ...['plan', 'moment', 'major-version', 'mysql-settings', 'waves'],
   ...['kafka', 'mongodb', 'cassandra', 'cassandra-backups'],
@@ -122,7 +119,7 @@ async function runInSandbox(options: Options): Promise<FileResult[]> {
   }
 }
 
-/** Compares the rights of the services with what they asked for. `isWhole`: every test file has run. */
+/** Compares the services' RBAC permissions with their requests. `isWhole`: every test file has run. */
 async function checkRights(kubectl: Kubectl, auditLog: string, isWhole: boolean): Promise<FileResult> {
   title('rights');
   const startedMs = performance.now();
@@ -162,7 +159,7 @@ async function runOnReal(options: Options, kubeconfig: string): Promise<FileResu
   } finally {
     title('Taking away what was made');
     await timed('uninstall', () => cleanUp(kubectl, helm, kept)).catch((error: unknown) => {
-      // Said and remembered, but what went wrong before is told as well.
+      // Log and remember this error without masking an earlier one.
       console.error(styleText('red', messageOf(error)));
       leftBehind = true;
     });

@@ -7,7 +7,7 @@ import { connectServer } from './lives/postgres.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 import { isReady } from './watched.ts';
 
-/** PostgreSQL is brought to another major version while clients write, and goes back to what it had before. */
+/** A PostgreSQL major upgrade and its rollback, while clients write. */
 
 const { stage, watched } = await openStage();
 const limitMs = 400_000;
@@ -50,7 +50,7 @@ const isBlocked = (pattern: RegExp, name = 'shop') =>
     limitMs,
   );
 
-test('it gets another major version while clients write, and goes back when a person says so', {
+test('upgrades to another major version while clients write, and rolls back on request', {
   timeout,
 }, async (t) => {
   await stage.apply({
@@ -70,7 +70,7 @@ test('it gets another major version while clients write, and goes back when a pe
   await sql(`INSERT INTO orders (text) SELECT 'before' FROM generate_series(1, 1000)`);
   await sql('CREATE TABLE notes (text text)');
   await sql(`INSERT INTO notes VALUES ('kept')`);
-  // Somebody may have set this for himself; Quorate must see all the same whether a commit waits.
+  // Users may change these settings. Quorate must still see whether a commit is waiting.
   for (const setting of ['synchronous_commit', 'track_activities'])
     await sql(`ALTER ROLE postgres IN DATABASE postgres SET ${setting} = off`);
 
@@ -95,7 +95,7 @@ test('it gets another major version while clients write, and goes back when a pe
   assert.match(await sql('SHOW server_version'), /^17\./);
   assert.equal(await sql('SELECT count(*) FROM orders'), '1000');
   assert.equal(await sql('TABLE notes'), 'kept');
-  // A replica that takes over may pass over some numbers.
+  // A promoted replica may skip some sequence values.
   assert.equal(await sql(`INSERT INTO orders (text) VALUES ('after') RETURNING id > 1000`), 't');
 
   await ask(older);
@@ -107,7 +107,7 @@ test('it gets another major version while clients write, and goes back when a pe
   assert.equal(await sql(`INSERT INTO orders (text) VALUES ('back') RETURNING id > 1000`), 't');
 });
 
-test('nothing begins where the volume has no room for what is written meanwhile', { timeout }, async () => {
+test('the upgrade does not start if the volume lacks space for concurrent writes', { timeout }, async () => {
   const large = (version: string) => ({
     apiVersion: 'quorate.io/v1alpha1',
     kind: 'Postgres',

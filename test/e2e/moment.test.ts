@@ -4,7 +4,7 @@ import { servers as mysql } from '../../libs/engines/mysql/local-programs.ts';
 import { until } from '../support/wait.ts';
 import { conditionOf, openStage, statusOf } from './stage.ts';
 
-/** Back to any moment: what a cluster wrote until then is there, and nothing of what came after. */
+/** PITR: writes up to the target time are restored, and later ones are not. */
 
 const { stage, watched } = await openStage();
 
@@ -15,11 +15,11 @@ interface Database {
   needs?: object[];
   spec: { members: number; [field: string]: unknown };
   container: string;
-  /** Runs SQL, and prints values alone. */
+  /** Runs SQL and prints only values. */
   client: string[];
-  /** What answers the time, as ISO 8601 has it. */
+  /** A query for the current time in ISO 8601. */
   now: string;
-  /** Something else to make, and a question that answers 1 when it works again. */
+  /** An extra object to create, and a query that returns 1 if it was restored. */
   also?: { make: string; ask: string };
   /** A directory that `also` needs on every member. */
   directory?: string;
@@ -79,7 +79,7 @@ const restore = (name: string, spec: object) =>
 
 const endOf = async (name: string) => conditionOf(await stage.get('restores.quorate.io', name), 'Complete');
 
-describe('back to any moment', { concurrency: true }, () => {
+describe('point-in-time recovery', { concurrency: true }, () => {
   for (const {
     name,
     apiVersion,
@@ -93,7 +93,7 @@ describe('back to any moment', { concurrency: true }, () => {
     directory,
     limitMs,
   } of databases) {
-    /** Where clients write, whoever that is by now. */
+    /** Runs on the current primary. */
     const sql = async (text: string): Promise<string> => {
       const [primary] = await stage.list('pod', `quorate.io/cluster=${name},quorate.io/role=primary`);
       if (!primary) throw new Error(`${name} has no primary`);
@@ -112,7 +112,7 @@ describe('back to any moment', { concurrency: true }, () => {
         limitMs,
       );
 
-    test(`a table of ${kind} ${name} is dropped by mistake, after a failover and a lost pod, and is there again`, {
+    test(`${kind} ${name}: a table dropped after a failover and a lost pod is recovered`, {
       timeout: 1_200_000,
     }, async () => {
       const claim = `${name}-backups`;
@@ -149,12 +149,12 @@ describe('back to any moment', { concurrency: true }, () => {
 
       const [of, back, never] = [{ kind, name }, `${name}-back`, `${name}-never`];
       await restore(never, { of, at: '2100-01-01T00:00:00Z', cluster: { name, replace: true } });
-      // Beside the next one it could end as superseded.
+      // Wait first, or the next Restore could supersede it.
       await until('it is refused', async () => (await endOf(never))?.reason === 'BackupUnfit', limitMs);
       assert.match((await endOf(never))?.message ?? '', RegExp(`${name} is as it was: .*all is kept until`));
       await restore(back, { of, at: moment, cluster: { name, replace: true } });
       await until('it is as it was', async () => (await endOf(back))?.status === 'True', limitMs);
-      // The primary gets its label a pass later.
+      // The primary gets its label one reconcile later.
       const answerTo = (text: string) => sql(text).catch(() => undefined);
       const found = await until(
         'it answers',

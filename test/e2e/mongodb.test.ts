@@ -12,7 +12,7 @@ import { type Counter, type ReplicaSet, replicaSet, startCounter } from './repli
 import { conditionOf, openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
-/** What is true of MongoDB alone. Its servers are asked themselves, and the applications use the driver as it comes. */
+/** MongoDB-specific behaviour. The tests query the servers directly, and the applications use the driver's defaults. */
 
 const seen = await openStage({ more: [oldServers] });
 const { stage, watched } = seen;
@@ -22,7 +22,7 @@ const storage = { size: '1Gi' };
 
 describe('MongoDB', { concurrency: 2 }, () => {
   describe('from 4.4 to 6.0', { concurrency: 1 }, tellOfOldVersions);
-  describe('as it comes', { concurrency: 1 }, tellOfDefaultVersion);
+  describe('with the defaults', { concurrency: 1 }, tellOfDefaultVersion);
 });
 
 function tellOfOldVersions(): void {
@@ -31,13 +31,13 @@ function tellOfOldVersions(): void {
   const [oldest, next, last] = oldVersions;
 
   tell('members join one at a time, and vote only when they have their data', async () => {
-    // A switch for tests that MongoDB has: each new member waits before it copies, until it is told to go on.
+    // A MongoDB failpoint: new members pause their initial sync until it is turned off.
     const hold = 'initialSyncHangBeforeCopyingDatabases';
     const setParameter = { enableTestCommands: 1, [`failpoint.${hold}`]: '{"mode":"alwaysOn"}' };
     await set.apply({ version: oldest, storage, config: { ...small, setParameter } });
     const [voters, expected] = [['old-1'], ['old-1']];
     while (voters.length < 3) {
-      // Whoever has started first joins first.
+      // Members join in the order in which they started.
       const others = ['old-2', 'old-3'].filter((each) => !voters.includes(each));
       const syncing = () => others.find((each) => stateOf(set, each) === 'syncing');
       const waits = () => syncing() !== undefined && others.every((each) => stateOf(set, each));
@@ -53,12 +53,12 @@ function tellOfOldVersions(): void {
     assert.deepEqual(await configsOf('old-1'), expected);
   });
 
-  tell('a backup under a writer is of one moment', async (t) => {
+  tell('a backup during writes is consistent', async (t) => {
     const copy = await restoresOneMoment(t, set);
     await stage.kubectl('delete', copy.kind, copy.name, '--wait=false');
   });
 
-  tell('it does not go from 4.4 to 6.0 at once', async () => {
+  tell('it does not upgrade directly from 4.4 to 6.0', async () => {
     const before = set.pods().map(containerOf);
     await set.patch({ version: last });
     const blocked = () => conditionOf(set.resource(), 'Blocked')?.message ?? '';
@@ -68,7 +68,7 @@ function tellOfOldVersions(): void {
       assert.equal((await set.ask(member, { buildInfo: 1 }))['version'], oldest);
   });
 
-  tell('it goes there by way of 5.0 under a writer, with the feature version last', async (t) => {
+  tell('it upgrades through 5.0 during writes, with the feature compatibility version last', async (t) => {
     const counter = await countsIn(t, set, 'upgraded');
     for (const version of [next, last]) {
       await set.patch({ version, config: { setParameter: null } });
@@ -82,7 +82,7 @@ function tellOfOldVersions(): void {
   });
 
   tell('members leave one at a time', async () => {
-    // So that the log of this one has all changes: those with the highest numbers leave.
+    // The highest-numbered members are removed, so this member's log will have all changes.
     await leads(set, 'old-1');
     await set.patch({ members: 1 });
     await set.rests(1);
@@ -96,7 +96,7 @@ function tellOfDefaultVersion(): void {
   const set = replicaSet(seen, 'shop');
   let copy: ReplicaSet;
 
-  tell('the key file of the members is a Secret, and nobody comes without a password', async () => {
+  tell('the key file is a Secret, and clients need a password', async () => {
     await set.apply({ storage, config: small });
     await set.rests(3);
     const { members: key = '' } = await set.secret('password');
@@ -117,7 +117,7 @@ function tellOfDefaultVersion(): void {
 
   tell('writes go on within 5 s after the primary is killed', async (t) => {
     const counter = await countsIn(t, set, 'failed-over');
-    // The best of some tries counts: a busy machine only ever adds time.
+    // Take the best of several tries: a busy machine only adds time.
     const pausesSeconds: number[] = [];
     while (pausesSeconds.length < 5 && !pausesSeconds.some((seconds) => seconds < 5)) {
       await counter.goesOn();
@@ -132,7 +132,7 @@ function tellOfDefaultVersion(): void {
     await hasAll(set, 'failed-over', await counter.goesOn());
   });
 
-  tell('another member takes writes within 5 s after the primary falls silent', async (t) => {
+  tell('another member accepts writes within 5 s after the primary freezes', async (t) => {
     const counter = await countsIn(t, set, 'silenced');
     const timesSeconds: number[] = [];
     while (timesSeconds.length < 8 && !timesSeconds.some((seconds) => seconds < 5)) {
@@ -146,7 +146,7 @@ function tellOfDefaultVersion(): void {
     await hasAll(set, 'silenced', await counter.goesOn());
   });
 
-  tell('a backup under a writer is of one moment', async (t) => {
+  tell('a backup during writes is consistent', async (t) => {
     copy = await restoresOneMoment(t, set);
   });
 
@@ -159,7 +159,7 @@ function tellOfDefaultVersion(): void {
     await flush();
     const known = watched.decisions(copy.name).length;
     await copy.loses(`pod/${member}`);
-    // Quorate forgets as well that it has ever formed.
+    // Also drop Quorate's record of the bootstrap.
     await stage.kubectl('annotate', copy.kind, copy.name, `${notesAnnotation}-`);
     await staysFor(copy, 'it is not taken for new', () => stateOf(copy, member) === 'starting');
     await assert.rejects(copy.ask(member, { replSetGetStatus: 1 }), { codeName: 'NotYetInitialized' });
@@ -177,7 +177,7 @@ function tellOfDefaultVersion(): void {
     await stage.kubectl('delete', copy.kind, copy.name, '--wait=false');
   });
 
-  tell('it turns to TLS, and no write fails', async (t) => {
+  tell('TLS is enabled, and no write fails', async (t) => {
     const plain = await countsIn(t, set, 'plain');
     await set.patch({ tls: {} });
     await set.until('applications are told to come with TLS', set.readBinding);
@@ -186,7 +186,7 @@ function tellOfDefaultVersion(): void {
       pods.every(({ metadata }) => metadata.annotations?.[tlsAnnotation]),
       'all members take TLS',
     );
-    // As an application is rolled out: the new one serves before the old one ends.
+    // As in an application rollout, the new client starts before the old one stops.
     const secure = await countsIn(t, set, 'secure');
     const counted = await plain.goesOn();
     await plain.stop();
@@ -215,17 +215,17 @@ async function hasAll(set: ReplicaSet, collection: string, counted: number): Pro
   assert.deepEqual((await set.numbersIn(collection)).slice(0, counted), upTo(counted));
 }
 
-/** What the last pass has heard of a member. */
+/** A member's state as of the last reconcile. */
 function stateOf({ name }: ReplicaSet, member: string): string | undefined {
   const said = (watched.decisions(name).at(-1)?.facts as MongodbFacts | undefined)?.members?.[member];
   return said?.ok ? said.value.state : undefined;
 }
 
-/** Waits until it holds, and again after some more passes: Quorate has had the time to do what it must not. */
+/** Waits for the predicate and checks it again after more reconciles, so that a wrong action would have happened. */
 async function staysFor(set: ReplicaSet, what: string, holds: () => boolean): Promise<void> {
   await set.until(what, holds);
   for (let round = 0; round < 3; round++) {
-    // Only a pass that something has woken is sure to be recorded.
+    // Only a triggered reconcile is sure to be recorded.
     const wokenMs = Date.now();
     await stage.kubectl('annotate', '--overwrite', set.kind, set.name, `woken=${wokenMs}`);
     await set.until(what, () => Date.parse(watched.decisions(set.name).at(-1)?.time ?? '') >= wokenMs);
@@ -233,16 +233,16 @@ async function staysFor(set: ReplicaSet, what: string, holds: () => boolean): Pr
   await set.until(what, holds);
 }
 
-/** Kills the process of a member, and waits until another one is started. */
+/** Kills a member's process and waits for the restart. */
 async function kills({ until, pod }: ReplicaSet, member: string): Promise<void> {
   const container = containerOf(pod(member));
   await until(`${member} is killed`, () => stage.node.signal([pod(member)], 'SIGKILL'));
   await until(`${member} is started again`, () => ![container, undefined].includes(containerOf(pod(member))));
 }
 
-/** Freezes the member that leads, until most of the others have confirmed a write. */
+/** Freezes the primary until the others have acknowledged a majority write. */
 async function secondsUntilSucceeded(set: ReplicaSet): Promise<number> {
-  // The members are asked themselves: what Quorate last saw may be of before the last election.
+  // Ask the members: Quorate's view may predate the last election.
   const agreed = async () => {
     const said = await Promise.all(set.members().map((member) => set.ask(member, { hello: 1 })));
     const [first = '', ...more] = new Set(said.map(({ primary = '' }) => String(primary)));
@@ -254,7 +254,7 @@ async function secondsUntilSucceeded(set: ReplicaSet): Promise<number> {
   let writableMs = 0;
   async function takesIt(member: string): Promise<void> {
     await set.ask(member, write);
-    // By its own record, since to ask takes long on a busy machine.
+    // Use the member's own metrics, because queries are slow on a busy machine.
     const { electionCandidateMetrics: election } = await set.ask(member, { replSetGetStatus: 1 });
     writableMs = election.wMajorityWriteAvailabilityDate.getTime();
   }
@@ -275,7 +275,7 @@ async function secondsUntilSucceeded(set: ReplicaSet): Promise<number> {
   }
 }
 
-/** Lets this member lead. It is refused while it lacks the last write. */
+/** Makes this member the primary. That is refused while it lacks the last write. */
 async function leads(set: ReplicaSet, member: string): Promise<void> {
   const stepUp = () => set.ask(member, { replSetStepUp: 1 }).then(Boolean, () => false);
   await set.until(`${member} is elected`, stepUp);
@@ -286,11 +286,11 @@ interface Config {
   members: { host: string; votes: number }[];
 }
 
-/** Who has no vote stands in brackets. */
+/** Non-voting members are in brackets. */
 const textOf = ({ members }: Config): string =>
   members.map(({ host, votes }) => (votes > 0 ? nameOf(host) : `(${nameOf(host)})`)).join(' ');
 
-/** Each membership that the process of a member has had, by its own log. */
+/** Every replica set config in the log of a member's process. */
 async function configsOf(member: string): Promise<string[]> {
   const lines = (await stage.kubectl('logs', member)).split('\n');
   return lines
@@ -299,7 +299,9 @@ async function configsOf(member: string): Promise<string[]> {
     .filter((text, index, all) => text !== all[index - 1]);
 }
 
-/** By the server's own records, it had started with this version before the first write that changes the feature version to it. */
+/**
+ * Checks in the server's records that it started with this version before the feature compatibility version was raised.
+ */
 async function hasFeaturesLast({ until }: ReplicaSet, client: MongoClient, version: string): Promise<void> {
   const features = minorOf(version);
   await until(`it has the features of ${features}`, async () => {
@@ -315,8 +317,8 @@ async function hasFeaturesLast({ until }: ReplicaSet, client: MongoClient, versi
 }
 
 /**
- * A number is written to one collection after the other, and a backup reads one after the other, too. At no moment does a collection have
- * a gap, or more than the one before it; and the first is ahead of the last by one number at most.
+ * Each number is written to the collections in turn, and a backup reads them in turn. In a consistent snapshot no
+ * collection has a gap or more than the previous one, and the first leads the last by at most one.
  */
 async function restoresOneMoment(t: TestContext, set: ReplicaSet): Promise<ReplicaSet> {
   const { name, until } = set;

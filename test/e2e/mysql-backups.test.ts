@@ -28,7 +28,7 @@ const shown = [...page.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].flatMap(([, bloc
   ),
 );
 
-/** The resource of this kind as the page has it; with another name, and more in its spec. */
+/** Applies the docs' example of this kind, with another name and extra spec fields. */
 function apply(kind: string, name: string, more: object = {}) {
   const found = shown.find((each) => each.kind === kind);
   return stage.apply({ ...found, metadata: { name }, spec: { ...(found?.['spec'] as object), ...more } });
@@ -39,7 +39,7 @@ const sql = async (statement: string, member = leader()) =>
     await stage.kubectl('exec', member, '--', 'mysql', '--defaults-file=/data/client.cnf', '-Ne', statement)
   ).trim();
 
-/** Waits until it has ended. Answers how, and its status. */
+/** Waits for the request to finish. Returns the outcome and the status. */
 async function ended(kind: string, name: string) {
   let resource: KubeObject | undefined;
   const how = () => ['Complete', 'Failed'].find((type) => conditionOf(resource, type)?.status === 'True');
@@ -58,7 +58,7 @@ describe('the kinds of Oracle’s operator', { skip }, () => {
   const tell = storyteller();
   let dump = '';
 
-  tell('a Backup keeps the databases that it names, and no others', async () => {
+  tell('a Backup contains only the databases that it names', async () => {
     for (const object of life.needs ?? []) await stage.apply(object);
     const stringData = { accessKey: 'quorate', secretKey: 'ours-alone' };
     await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 's3-credentials' }, stringData });
@@ -77,8 +77,8 @@ describe('the kinds of Oracle’s operator', { skip }, () => {
     await sql(`UPDATE app.state SET text = 'after'`);
   });
 
-  tell('a file whose dump is not whole touches nothing', async () => {
-    // As the archived operator has left its backups: only their status says where they are.
+  tell('a truncated dump changes nothing', async () => {
+    // Like a backup left by the archived operator: only the status has its location.
     const half = gzipSync(dump.slice(0, dump.indexOf('REPLACE INTO')));
     await store.write('half.sql.gz', Readable.from([half]), AbortSignal.timeout(10_000));
     await apply('Backup', 'earlier', { scheduledMember: 'mysql-0' });

@@ -5,7 +5,7 @@ import { mysqlLife, settings } from './lives/mysql.ts';
 import { openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
-/** What is changed in `my.cnf` and in `multiMaster` reaches a group that serves, by the least that it takes. */
+/** Changes to `my.cnf` and `multiMaster` reach a running group with the least disruption. */
 
 const seen = await openStage();
 const { stage } = seen;
@@ -13,7 +13,7 @@ const cluster = living(seen, 'settings', mysqlLife);
 const { life, until, pods, rests, servesAll } = cluster;
 const tell = storyteller();
 
-/** What each member answers; nothing of one that does not. */
+/** Each member's result; empty for a member that does not respond. */
 const sql = (statement: string) =>
   Promise.all(
     pods().map(({ metadata }) =>
@@ -32,7 +32,7 @@ const allSay = (statement: string, wanted: string) =>
     async () => (await sql(statement)).join() === [wanted, wanted, wanted].join(),
   );
 
-/** No event tells of a ConfigMap. A label on the resource spares the minute until it is read again. */
+/** ConfigMaps are not watched. Labelling the resource saves the minute until the next read. */
 async function edit(lines: string): Promise<void> {
   const data = { 'my.cnf': `${settings}${lines}` };
   await stage.kubectl('patch', 'configmap', 'mysql-life', '--type=merge', '-p', JSON.stringify({ data }));
@@ -41,7 +41,7 @@ async function edit(lines: string): Promise<void> {
 
 let runs: unknown[] = [];
 
-tell('settings that MySQL takes while it runs restart nobody', async () => {
+tell('dynamic settings restart no member', async () => {
   for (const object of life.needs ?? []) await stage.apply(object);
   await cluster.apply(life.spec);
   await rests(3);
@@ -55,7 +55,7 @@ tell('settings that MySQL takes while it runs restart nobody', async () => {
   assert.deepEqual(pods().map(containerOf), runs);
 });
 
-tell('of an edit with a value that MySQL refuses, no member gets anything', async () => {
+tell('no member gets any part of an edit with a value that MySQL rejects', async () => {
   await edit('max_connections=88\nsql_mode=NONSENSE\n');
   await until('the resource tells why', () =>
     /NONSENSE/.test(JSON.stringify(cluster.resource()?.['status'])),
@@ -66,7 +66,7 @@ tell('of an edit with a value that MySQL refuses, no member gets anything', asyn
   assert.deepEqual(pods().map(containerOf), runs);
 });
 
-tell('with multiMaster every member takes writes, and nobody restarts for that', async () => {
+tell('with multiMaster every member accepts writes, without a restart', async () => {
   await cluster.patch({ multiMaster: true });
   await allSay('SELECT @@super_read_only', '0');
   await allSay(`INSERT INTO life.kept VALUES (UUID(), ''); SELECT 'written'`, 'written');
@@ -75,16 +75,13 @@ tell('with multiMaster every member takes writes, and nobody restarts for that',
   assert.deepEqual(pods().map(containerOf), runs);
 });
 
-tell(
-  'a setting that needs a restart restarts one member after another, and each joins the others again',
-  async () => {
-    await edit('max_connections=77\nback_log=99\n');
-    await cluster.oneByOne('is another one', (pod) => !runs.includes(containerOf(pod)));
-    await rests(3);
-    await allSay('SELECT CONCAT(@@back_log, @@super_read_only)', '990');
-    await servesAll();
-  },
-);
+tell('a static setting causes a rolling restart, and each member rejoins', async () => {
+  await edit('max_connections=77\nback_log=99\n');
+  await cluster.oneByOne('is another one', (pod) => !runs.includes(containerOf(pod)));
+  await rests(3);
+  await allSay('SELECT CONCAT(@@back_log, @@super_read_only)', '990');
+  await servesAll();
+});
 
 tell('without multiMaster, one member takes writes again', async () => {
   await cluster.patch({ multiMaster: false });

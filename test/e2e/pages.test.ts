@@ -10,7 +10,7 @@ import type { KubeObject } from '../../libs/kube/object.ts';
 import { until } from '../support/wait.ts';
 import { openStage } from './stage.ts';
 
-/** Pages begin with a first cluster, or what is done with it. Whoever types what they say gets that. */
+/** Runs the getting-started commands of the docs as written. */
 
 const { stage } = await openStage();
 const folder = await mkdtemp(join(tmpdir(), 'quorate-pages-'));
@@ -20,7 +20,7 @@ const { NATS_URL: _, ...environment } = process.env;
 const path = [dirname(environment['KUBECTL'] ?? ''), environment['PATH']].join(':');
 const options = { cwd: folder, env: { ...environment, KUBECONFIG: stage.kubeconfigPath, PATH: path } };
 
-/** Does what a part of a page says, with the files that it shows. */
+/** Runs the commands of a section, with the files that it shows. */
 async function follow(text: string): Promise<string> {
   for (const [, name = '', yaml = ''] of text.matchAll(/^`([\w-]+\.yaml)`\n\n```yaml\n([\s\S]*?)^```$/gm))
     await writeFile(join(folder, name), yaml);
@@ -38,7 +38,7 @@ async function sectionsOf(page: string, ...headings: string[]): Promise<string> 
   return headings.map(named).join('');
 }
 
-/** What is made for one database goes when its pages are read: a small machine does not carry all of them. */
+/** Cleans up after each database, because a small machine cannot run them all. */
 const database = (name: string, read: () => void) =>
   describe(name, () => {
     read();
@@ -61,14 +61,14 @@ database('etcd', () => {
     const [, yaml = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? [];
     const deployment = parse(yaml) as KubeObject & { spec: { template: { metadata: object; spec: object } } };
     const { metadata, spec } = deployment.spec.template;
-    // The sandbox has no Deployments. What one makes are pods of its template.
+    // The sandbox has no Deployments, so create a pod from the template.
     const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, name: 'orders' }, spec };
     await stage.apply(stage.bench.kubernetes === 'sandbox' ? pod : deployment);
     const hasLogged = async () => {
       await stage.kubectl('exec', 'shop-1', '--', 'etcdctl', 'put', 'orders/1', 'a book');
       return (await stage.kubectl('logs', '--selector=app=orders')).includes('a book');
     };
-    // Members may elect anew at any time, and the program may still be starting.
+    // An election may happen at any time, and the program may still be starting.
     await until('the program has heard of an order', () => hasLogged().catch(() => false), 60_000);
   });
 
@@ -80,7 +80,7 @@ database('etcd', () => {
     );
   });
 
-  test('docs/engines/etcd.md: the commands for a cluster that speaks TLS', async () => {
+  test('docs/engines/etcd.md: the commands for a TLS cluster', async () => {
     assert.match(await follow(await sectionsOf('engines/etcd', 'TLS')), /hello\nworld\n$/);
   });
 });

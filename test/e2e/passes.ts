@@ -5,9 +5,9 @@ import type { Stage } from './stage.ts';
 import type { Watched } from './watched.ts';
 
 /**
- * Wakes the cluster so many times, each time waiting for a pass that began after it, so that a test can say
- * "nothing happens" without sleeping. Returns all passes since the call that came to a plan: one that lost its task on
- * the way decided nothing, and another one follows.
+ * Triggers this many reconciles and waits for each, so that a test can assert "nothing happens" without sleeping.
+ * Returns all reconciles since the call that produced a plan. One that lost its task has none, and is followed by
+ * another.
  */
 export async function morePasses(
   stage: Stage,
@@ -26,11 +26,11 @@ export async function morePasses(
   return since(calledMs);
 }
 
-/** The names of the steps of these passes that changed something, in order. */
+/** The names of the steps that changed something, in order. */
 export const stepsDone = (passes: Decision[]): string[] =>
   passes.flatMap(({ steps }) => steps.filter(({ outcome }) => outcome === 'done').map(({ step }) => step));
 
-/** Whether the member said, when the pass asked it, that it leads. */
+/** Whether the member reported itself as leader in these facts. */
 export function leads(facts: unknown, name: string): boolean {
   const { members = {} } = (facts ?? {}) as Partial<EtcdFacts>;
   const status = members[name]?.status;

@@ -16,7 +16,7 @@ import { loseAtOnce } from './lose.ts';
 import { leads } from './passes.ts';
 import { conditionOf, type EtcdClusterStatus, etcdCluster, openStage, statusOf } from './stage.ts';
 
-// What `quorate plan` says of an edit, beside what the workers then do for it; and `quorate apply`, which follows them.
+// Compares the forecast of `quorate plan` with what the workers then do. Also covers `quorate apply`.
 
 const seen = await openStage();
 const { stage, watched } = seen;
@@ -35,7 +35,7 @@ async function quorate(
   return { code: await code, out, said };
 }
 
-/** What the command says of an edit; asked again, as it asks for, where a busy machine kept all members from answering it. */
+/** The forecast for an edit. Retries, as the command advises, if no member responded on a busy machine. */
 const foresee = (manifest: object): Promise<Foreseen> =>
   until(
     'members answer the command',
@@ -49,7 +49,7 @@ const foresee = (manifest: object): Promise<Foreseen> =>
     150_000,
   );
 
-/** The same, once every member answers: one that is slow to is taken for away. */
+/** The same, once every member responds: a slow one counts as down. */
 const foreseeOfAll = (manifest: object): Promise<Foreseen> =>
   until(
     'all members answer',
@@ -65,17 +65,16 @@ interface Step {
   subject?: string | undefined;
 }
 
-/** The steps of these passes that changed something, e.g. not a promotion that came too early. */
+/** The steps that changed something, so not e.g. a premature promotion. */
 const stepsDone = (passes: readonly Decision[]): Step[] =>
   passes.flatMap(({ steps }) => steps.filter(({ outcome }) => outcome === 'done'));
 
 const onMembership = new Set(['addMember', 'promoteMember', 'removeMember', 'moveLeader', 'setImage']);
 
 /**
- * Fails unless both are the same, step for step: all that touches membership in one order, and for each object all
- * its steps in their order. Between objects there may be others: Kubernetes takes its time to end a pod, and the next
- * member need not wait for that. For the same reason the disruption budget may be lowered in one go or in two, and a member that
- * has begun may be ready before it votes or after.
+ * Fails unless the steps match: membership changes in the same order, and each object's steps in the same order. The
+ * order across objects may differ, because the next member need not wait for a pod to terminate. Likewise the PDB may
+ * be lowered in one step or two, and a new member may be ready before or after it votes.
  */
 function compare(foreseen: readonly Step[], done: readonly Step[]): void {
   const told = ({ step, subject }: Step) => `${step} ${subject ?? ''}`.trim();
@@ -92,16 +91,16 @@ function compare(foreseen: readonly Step[], done: readonly Step[]): void {
   assert.deepEqual(bySubject(done), bySubject(foreseen));
 }
 
-/** All that a resource asks for; its status may change beside what a test does. */
+/** The desired state only: the status may change independently of the test. */
 function askedBy(resource: KubeObject | undefined): object {
   const { uid, generation, labels, annotations } = resource?.metadata ?? {};
   return { uid, generation, labels, annotations, spec: resource?.['spec'] };
 }
 
 /**
- * Whether members did something on their own, for which another plan than the foreseen one is right: another one was
- * elected, or one was slow to answer and so was the first to go, or so many were that a pass found quorum lost. A step that
- * failed may have been done all the same, where etcd or the API was too slow to answer it, and is on record as not done.
+ * Whether events invalidated the forecast: a new leader was elected, a slow member was removed first, or slow members
+ * made a reconcile see quorum as lost. Also, a step that timed out in etcd or the API may have succeeded although it is
+ * recorded as failed.
  */
 function isDisturbed(passes: readonly Decision[], leaderBefore: string): boolean {
   let leader = leaderBefore;
@@ -119,8 +118,8 @@ function isDisturbed(passes: readonly Decision[], leaderBefore: string): boolean
 }
 
 /**
- * Asks what an edit would do, checks that nothing came of asking, applies it and compares what was done. `undefined`
- * where members did something on their own meanwhile.
+ * Forecasts an edit, checks that this changed nothing, applies it and compares the steps. `undefined` if events
+ * invalidated the forecast.
  */
 async function foreseeThenApply(
   cluster: TestCluster,
@@ -158,7 +157,7 @@ interface Spec {
   version: string;
 }
 
-/** The members that are away at some step, in the order in which they first are. */
+/** The members that are down at some step, in order of first occurrence. */
 const awayIn = ({ forecast }: Foreseen): string[] => [
   ...new Set(forecast.steps.flatMap(({ margin }) => margin?.away ?? [])),
 ];
@@ -167,7 +166,7 @@ interface Edit {
   name: string;
   from: number;
   to: Spec;
-  /** What is told besides the steps. */
+  /** Checks the rest of the forecast. */
   check: (foreseen: Foreseen & { leader: string }, members: string[]) => void;
 }
 
@@ -202,7 +201,7 @@ const edits: Edit[] = [
 ];
 
 for (const { name, from, to, check } of edits)
-  test(`${name}: what was foreseen is what is done, step for step`, async (t) => {
+  test(`${name}: the executed steps match the forecast`, async (t) => {
     for (const cluster of [name, `${name}-again`, `${name}-once-more`]) {
       const present = await createCluster(seen, t, cluster, { size: from, claims: true });
       const members = Object.keys(await present.ids());
@@ -216,7 +215,7 @@ for (const { name, from, to, check } of edits)
     assert.fail('members did something on their own each time');
   });
 
-test('an edit that would lose quorum, or that etcd cannot follow, is blocked before as it is after; the API refuses in its own words', async (t) => {
+test('an edit that would lose quorum or that etcd cannot apply is blocked in the forecast and when applied; API errors are quoted', async (t) => {
   const cluster = await createCluster(seen, t, 'blocked', { size: 2 });
   for (const [version, reason] of [
     [newerVersion, 'Upgrading'],
@@ -245,10 +244,10 @@ test('an edit that would lose quorum, or that etcd cannot follow, is blocked bef
   assert.match(said, /spec\.size.*less than or equal to 7/);
 });
 
-test('without quorum every edit is blocked, since when quorum was lost, and nothing is done for it', async (t) => {
+test('without quorum every edit is blocked, with the time of the loss, and no step runs', async (t) => {
   const cluster = await createCluster(seen, t, 'lost', {});
   const { leader, followers } = await cluster.roles();
-  // For good, so that quorum is away as long as this takes.
+  // Permanently, so that quorum stays lost during the test.
   const lost = [leader, followers[0]];
   await loseAtOnce(stage, 'lost', 'pod', ...lost);
   await cluster.until('it is blocked', () => isBlockedAs(cluster, 'QuorumLost'));
@@ -268,7 +267,7 @@ test('without quorum every edit is blocked, since when quorum was lost, and noth
   assert.equal(blockedNow(cluster)?.since, foreseen.blocked?.since);
 });
 
-test('what kubectl or the operator would refuse is refused, with what to type', async () => {
+test('an edit that kubectl or the operator would reject is rejected, with a suggested command', async () => {
   const postgres = (spec: object, more = {}) => ({
     apiVersion: 'quorate.io/v1alpha1',
     kind: 'Postgres',

@@ -8,13 +8,13 @@ import { containerOf } from './watched.ts';
 
 const seen = await openStage();
 
-/** What is there where it ends in the middle of a promotion: a number passed over, and no file any more that makes it a replica. */
+/** The state after a crash during promotion: a skipped timeline, and no standby.signal. */
 const endsPromoted = `cd /data/db
 printf '1\\t0/1\\t${passedOver}\\n' >pg_wal/00000002.history
 rm standby.signal
 kill -9 $(head -n 1 postmaster.pid)`;
 
-test('a replica of PostgreSQL that ends in the middle of its promotion does not lead beside the primary', async () => {
+test('a PostgreSQL replica that crashes during promotion does not become a second primary', async () => {
   const { life, pods, pod, leader, apply, rests, until, servesAll, finish, name } = living(
     seen,
     'promotion',
@@ -26,7 +26,7 @@ test('a replica of PostgreSQL that ends in the middle of its promotion does not 
   const [primary, begun] = [leader(), seen.watched.decisions(name).length];
   const replica = pods().find(({ metadata }) => metadata.name !== primary)?.metadata.name ?? '';
   const container = containerOf(pod(replica));
-  // Its container ends with it, and the answer may be lost.
+  // The container exits too, so the response may be lost.
   await seen.stage.kubectl('exec', replica, '--', 'sh', '-c', endsPromoted).catch(() => undefined);
   await until(`${replica} is started again`, () => containerOf(pod(replica)) !== container);
   await rests(life.members);
@@ -44,11 +44,11 @@ test('a replica of PostgreSQL that ends in the middle of its promotion does not 
 /** A session that reads a table for an hour. */
 const report = `psql app -c 'BEGIN; SELECT count(*) FROM reported; SELECT pg_sleep(3600)' >/dev/null 2>&1 &`;
 
-/** What replays waits until that session has ended. */
+/** WAL replay waits for that session. */
 const isHeldUp = `SELECT wait_event_type = 'Lock' OR wait_event LIKE 'RecoveryConflict%'
   FROM pg_stat_activity WHERE backend_type = 'startup'`;
 
-test('a server of PostgreSQL never begins empty again, and no report holds up who takes over', async () => {
+test('a PostgreSQL server is never reinitialized empty, and a long query does not block promotion', async () => {
   const { life, pods, pod, leader, apply, rests, until, loses, servesAll, finish } = living(
     seen,
     'reports',
@@ -98,7 +98,7 @@ test('a server of PostgreSQL never begins empty again, and no report holds up wh
   await finish();
 });
 
-test('settings that PostgreSQL refuses reach no member, and what replicas need as high as before stays so', async () => {
+test('settings that PostgreSQL rejects reach no member, and limits that replicas need are not lowered', async () => {
   const { life, kind, pods, apply, patch, rests, until, resource, servesAll, finish, name } = living(
     seen,
     'settings',
@@ -113,7 +113,7 @@ test('settings that PostgreSQL refuses reach no member, and what replicas need a
         seen.stage.kubectl('exec', metadata.name, '--', 'psql', 'app', '-tAc', `SHOW ${setting}`),
       ),
     );
-  /** One that is just started again does not answer. */
+  /** A restarting member does not respond. */
   const isEverywhere = (setting: string, value: string) =>
     show(setting).then(
       (found) => found.every((each) => each.trim() === value),
@@ -129,7 +129,7 @@ test('settings that PostgreSQL refuses reach no member, and what replicas need a
       .some((decision) => /work_mem: setting could not be applied/.test(JSON.stringify(decision))),
   );
   const settings = 'grep -c much /data/settings.conf || true';
-  // It is tried again and again, and while PostgreSQL reads it, it is there.
+  // The setting is retried, and is present briefly while PostgreSQL reads it.
   for (const { metadata } of pods())
     await until(`${metadata.name} has what it had`, async () =>
       (await seen.stage.kubectl('exec', metadata.name, '--', 'sh', '-c', settings)).startsWith('0'),

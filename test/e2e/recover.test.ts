@@ -8,12 +8,12 @@ import { loseAtOnce } from './lose.ts';
 import { conditionOf, openStage } from './stage.ts';
 import { isReady } from './watched.ts';
 
-/** Too much is lost for good, and a person says how to go on. */
+/** Manual recovery after a permanent loss. */
 
 const seen = await openStage();
 const { stage } = seen;
 
-test('a majority is lost for good: a person chooses, and the cluster goes on with what the last member has', async (t) => {
+test('a majority is permanently lost: on request, the cluster recovers from the last member', async (t) => {
   const cluster = await createCluster(seen, t, 'lost', { size: 3, claims: true });
   const key = `etcd/${stage.namespace}/lost`;
   assert.match(await quorate(stage, 'recover', key), /serves: there is nothing to recover from/);
@@ -26,7 +26,7 @@ test('a majority is lost for good: a person chooses, and the cluster goes on wit
     'QuorumLost',
     RegExp(`${left} answers, without quorum, and has \\d+ changes`),
   );
-  // It may have said so before the claims were gone, and another pass says that.
+  // The condition may predate the PVC deletion, so wait for a later reconcile.
   await cluster.says('Blocked', 'QuorumLost', RegExp(`${leader} has no pod and no claim`));
   await stage.apply({
     apiVersion: 'v1',
@@ -40,13 +40,13 @@ test('a majority is lost for good: a person chooses, and the cluster goes on wit
   const chosen = ['recover', key, '--with', left, '--claim', 'rescue', '--confirm'];
   await assert.rejects(quorate(stage, ...chosen, 'other'), { stdout: /Nothing was changed/ });
   assert.match(await quorate(stage, ...chosen, 'lost'), /lost has begun with the backup\n$/);
-  // What it had before is kept beside it for a while, so it is not settled as others are.
+  // The old data is retained for a while, so the usual check for a settled cluster does not apply.
   const isWhole = () => cluster.pods().length === 3 && cluster.pods().every(isReady);
   await cluster.until('it has all its members again', isWhole);
   await cluster.verify();
 });
 
-test('a part of the data is lost for good: a person accepts that, and the cluster goes on without it', {
+test('part of the data is permanently lost: the user accepts the loss, and the cluster continues', {
   // Thousands of slots move to a new node.
   timeout: 10 * 60_000,
 }, async () => {
@@ -63,7 +63,7 @@ test('a part of the data is lost for good: a person accepts that, and the cluste
       300_000,
     );
   await says('Available', 'True', /all slots are served/);
-  // Its pod ends last, so that nobody makes it again for its claim.
+  // Delete the pod last, so that it is not recreated for its PVC.
   await stage.kubectl('delete', 'pvc', 'cache-1', '--wait=false');
   await stage.kubectl('delete', 'pod', 'cache-1', '--force', '--grace-period=0');
   await says('Blocked', 'True', /errors for all keys/);

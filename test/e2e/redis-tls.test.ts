@@ -11,26 +11,26 @@ import { redisPrimaryLife } from './lives/redis-primary.ts';
 import { openStage } from './stage.ts';
 import { containerOf } from './watched.ts';
 
-/** Certificates of Redis, on real servers, while a client writes. How a cluster that serves turns to TLS, its life tells. */
+/** Redis certificates on real servers, while a client writes. The lifecycle test covers enabling TLS. */
 
 const seen = await openStage();
 const { stage } = seen;
 
-describe('certificates of Redis', { concurrency: 2 }, () => {
+describe('Redis certificates', { concurrency: 2 }, () => {
   for (const [name, life] of Object.entries({ sharded: redisLife, single: redisPrimaryLife }))
     describe(name, { concurrency: 1 }, () => {
       const cluster = living(seen, name, life);
       const { until, pods, rests, readBinding } = cluster;
       const chapter = storyteller();
 
-      chapter('it begins with them', async () => {
+      chapter('it bootstraps with TLS', async () => {
         await cluster.apply({ ...life.spec, tls: {} });
         await until('applications are told to come with TLS', readBinding);
         await rests(life.members);
         await cluster.servesAll();
       });
 
-      chapter('one that is about to end is renewed, and nobody restarts for it', async () => {
+      chapter('an expiring certificate is renewed without a restart', async () => {
         const runs = pods().map(containerOf);
         const renewed = await letRenew(stage, cluster.kind, name);
         await until('all members show it', () => isShownBy(pods(), tlsPort, renewed));
@@ -42,7 +42,7 @@ describe('certificates of Redis', { concurrency: 2 }, () => {
         assert.deepEqual(pods().map(containerOf), runs);
       });
 
-      chapter('they are turned off: no write is lost', async () => {
+      chapter('TLS is disabled: no write is lost', async () => {
         await cluster.patch({ tls: null });
         await until('applications are told to come without TLS', async () => !(await readBinding()));
         // Applications get two minutes to read that. The only one here has done so.

@@ -11,12 +11,12 @@ import type { PodStatus } from './look.ts';
 
 export type ReplicaSet = ReturnType<typeof replicaSet>;
 
-/** A replica set of MongoDB, as an application and an administrator come to it. */
+/** Application and administrator access to a MongoDB replica set. */
 export function replicaSet(seen: Seen, name: string) {
   const living = watchedLife(seen, name, mongodbLife);
   const secret = async (ending: string) => entriesOf(await seen.stage.get('secret', `${name}-${ending}`));
 
-  /** Stands for the DNS of Kubernetes, which a test cannot ask. The service leads to any member. */
+  /** Replaces the cluster DNS, which tests cannot query. The Service resolves to any member. */
   const lookup: LookupFunction = (host, options, answer) => {
     const pods = living
       .pods()
@@ -34,13 +34,13 @@ export function replicaSet(seen: Seen, name: string) {
     }
   }
 
-  /** With all that the Secret says now, and else with the defaults of the driver. */
+  /** Uses the Secret's current values, and otherwise the driver's defaults. */
   async function application(options: MongoClientOptions = {}): Promise<MongoClient> {
     const { uri = '', 'ca.crt': ca } = await secret('app');
     return new MongoClient(uri, { lookup, ...(ca !== undefined && { ca }), ...options });
   }
 
-  /** At one member, with the key of the members unless another one is given. */
+  /** Connects to one member, by default with the members' key. */
   async function at<Result>(member: string, use: (client: MongoClient) => Promise<Result>, key?: string) {
     const auth = { username: '__system', password: key ?? (await secret('password'))['members'] ?? '' };
     const options = { lookup, directConnection: true, auth, authSource: 'local', retryWrites: false };
@@ -65,7 +65,7 @@ export function replicaSet(seen: Seen, name: string) {
 
 export type Counter = Awaited<ReturnType<typeof startCounter>>;
 
-/** An application that writes 1, 2, 3 … to each of these collections in their order. It tries a write again until that is confirmed. */
+/** An application that writes 1, 2, 3 … to each collection in turn, retrying each write until it is acknowledged. */
 export async function startCounter({ application, until }: ReplicaSet, collections: string[]) {
   const client = await application();
   const failures: string[] = [];
@@ -93,7 +93,7 @@ export async function startCounter({ application, until }: ReplicaSet, collectio
   }
   const counting = count();
 
-  /** Waits for a write that begins after now. Answers how far it has counted. */
+  /** Waits for a write that starts after this call. Returns the count. */
   async function goesOn(): Promise<number> {
     const before = counted;
     await until('writes go on', () => counted > before + 1);
@@ -102,7 +102,7 @@ export async function startCounter({ application, until }: ReplicaSet, collectio
   return {
     failures,
     goesOn,
-    /** The longest pause since this was last asked, in seconds. */
+    /** The longest pause since the last call. */
     takePauseSeconds() {
       const seconds = Math.round(longestPauseMs / 100) / 10;
       longestPauseMs = 0;

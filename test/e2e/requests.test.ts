@@ -9,7 +9,7 @@ import { createExample } from './coreos/examples.ts';
 import { conditionOf, etcdCluster, openStage, statusOf } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';
 
-/** Backups and restores as users of the archived coreos etcd-operator ask for them, in a store that checks signatures. */
+/** The backup and restore resources of the archived coreos etcd-operator, with a store that checks signatures. */
 
 const seen = await openStage();
 const { stage } = seen;
@@ -31,7 +31,7 @@ const example = (name: string, file: string) =>
 const etcd = (kind: string, name: string, spec: object) =>
   stage.apply({ apiVersion: 'etcd.database.coreos.com/v1beta2', kind, metadata: { name }, spec });
 
-/** Waits until one of these has succeeded; throws what it says where it has failed. */
+/** Waits for success; throws the reported error on failure. */
 async function succeeded(kind: string, name: string): Promise<Record<string, unknown>> {
   let status: Record<string, unknown> = {};
   const hasEnded = async () => {
@@ -54,12 +54,12 @@ await stage.apply({
   },
 });
 
-/** In the pod of a member that is there by now. */
+/** Runs in the pod of a current member. */
 const etcdctl = (...args: string[]) =>
   stage.kubectl('exec', seen.watched.pods(name)[0]?.metadata.name ?? '', '--', 'etcdctl', ...args);
 
-describe('etcd’s own kinds of backup', { skip }, () => {
-  test('one is kept under the very path, others under names with revision and time, and old ones go', async (t) => {
+describe("etcd's own backup kinds", { skip }, () => {
+  test('a single backup uses the exact path; periodic ones are named by revision and time, and pruned', async (t) => {
     const cluster = await createCluster(seen, t, name, { size: 1 });
     await etcdctl('put', 'state', 'before');
     await example('backup', 'etcd.backup');
@@ -72,7 +72,7 @@ describe('etcd’s own kinds of backup', { skip }, () => {
     await example('periodic-backup', 'periodic');
     const isTaken = () => seen.watched.decisions(periodic).some(({ plan }) => plan?.reason === 'NotDue');
     await until('it waits for its first interval', isTaken, limitMs);
-    // By the example, the first would go after ten minutes.
+    // With the example's values, the first would be pruned after ten minutes.
     const sooner = { spec: { backupPolicy: { backupIntervalInSecond: 5, maxBackups: 2 } } };
     await stage.kubectl('patch', 'etcdbackup', periodic, '--type=merge', '-p', JSON.stringify(sooner));
     const dated = () =>
@@ -87,7 +87,7 @@ describe('etcd’s own kinds of backup', { skip }, () => {
     await etcdctl('put', 'state', 'after');
   });
 
-  test('a cluster that speaks TLS is backed up, too', async () => {
+  test('a TLS cluster is backed up', async () => {
     await stage.apply(etcdCluster('sealed', { ...specOf({ size: 1 }), tls: {} }));
     const isThere = () => conditionOf(seen.watched.resource('sealed'), 'Available')?.status === 'True';
     await until('it is available', isThere, limitMs);
@@ -107,7 +107,7 @@ describe('etcd’s own kinds of backup', { skip }, () => {
 
   const restore = (file: string) => example('restore', file);
 
-  test('a snapshot that is damaged touches nothing', async () => {
+  test('a corrupt snapshot changes nothing', async () => {
     await store.write('damaged', Readable.from([Buffer.alloc(4096 + 32)]), AbortSignal.timeout(10_000));
     await restore('damaged');
     const reason = async () => String(statusOf(await stage.get('etcdrestore', name))['reason'] ?? '');
@@ -116,7 +116,7 @@ describe('etcd’s own kinds of backup', { skip }, () => {
     await stage.kubectl('delete', 'etcdrestore', name);
   });
 
-  test('a snapshot replaces what the cluster has, also when it is asked for again', async () => {
+  test("a snapshot replaces the cluster's data, also on a repeated request", async () => {
     for (const _time of ['first', 'second']) {
       await restore('etcd.backup');
       const isDone = async () => statusOf(await stage.get('etcdrestore', name))['succeeded'] === true;

@@ -12,28 +12,27 @@ import { checkCanary } from './canary.ts';
 import { clusterKinds } from './kinds.ts';
 import { type Watched, watch } from './watched.ts';
 
-/** A running Quorate and a namespace of a test file's own, and kubectl to speak to it as a person would. */
+/** A running Quorate, a namespace for one test file, and kubectl. */
 export interface Stage extends Omit<Place, 'kubectl' | 'end'> {
-  /** The namespace is the one that kubectl takes where it is told none. */
+  /** Its default namespace is the test file's. */
   readonly kubeconfigPath: string;
-  /** Runs kubectl and returns what it printed; throws an error with what it said (`stderr`) when it fails. */
+  /** Returns stdout; on failure throws an error with `stderr`. */
   kubectl(...args: string[]): Promise<string>;
-  /** What kubectl says when it refuses; fails when it does not refuse. */
+  /** Returns kubectl's error; fails if the manifest is accepted. */
   refused(manifest: object): Promise<string>;
   apply(manifest: object): Promise<string>;
   /** As `apply`, with another of kubectl's verbs that take a file, e.g. `replace`. */
   feed(verb: string, manifest: object, ...args: string[]): Promise<string>;
-  /** `undefined` where there is none. */
+  /** `undefined` if not found. */
   get(kind: string, name: string): Promise<KubeObject | undefined>;
   list(kind: string, selector?: string): Promise<KubeObject[]>;
   stop(): Promise<void>;
 }
 
 /**
- * Opens a stage for the tests of this file, and a watch of all that happens on it; both end after the last test.
- * What it is on is said by the environment (`readBench`). A file that `killsServices` gets a sandbox of its own in place
- * of the shared one. So does one that needs `more` servers than that has. A sandbox of its own has only the `servers` that
- * are named, since each is downloaded first.
+ * Opens a stage for this file and watches it until the last test ends. `readBench` selects the environment. A file that
+ * `killsServices` or needs `more` servers gets its own sandbox. That sandbox has only the named `servers`, since each
+ * must be downloaded.
  */
 export async function openStage({
   killsServices = false,
@@ -77,7 +76,7 @@ export const untilServed = ({ kubectl }: Pick<Place, 'kubectl'>) =>
     ),
   );
 
-/** The stage on a place that Quorate already runs for. */
+/** A stage in a namespace that Quorate already manages. */
 export function stageAt(place: Place): Stage {
   const { kubectl, end, ...rest } = place;
   return {

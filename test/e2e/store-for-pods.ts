@@ -7,23 +7,23 @@ import { type Link, linkTo } from '../faults/run/link.ts';
 import type { TestServer } from '../support/servers.ts';
 import type { Stage } from './stage.ts';
 
-/** A store of this machine with a bucket `backups`. That for S3 checks signatures: of the user `quorate`, with the key `ours-alone`. */
+/** A local object store with a bucket `backups`. The S3 one checks signatures: user `quorate`, key `ours-alone`. */
 export interface StoreForPods {
   store: Store;
   server: TestServer;
-  /** The entries of a Secret that it lets in. */
+  /** Secret data with valid credentials. */
   credentials: Record<string, string>;
-  /** The folder where its objects of `quorate/` are files; only that for S3 has any. */
+  /** The folder that holds the objects under `quorate/`; S3 only. */
   files: string;
   /** How pods reach it. */
   endpoint: string;
-  /** The way of pods to it. */
+  /** The network link from pods to the store. */
   link: Link;
-  /** Why no pod can reach it; false where they can. */
+  /** Why pods cannot reach it; false if they can. */
   skip: string | false;
 }
 
-/** Starts it until the last test of the file has ended. */
+/** Runs until the file's last test has ended. */
 export async function startStoreForPods(stage: Stage, kind = 's3'): Promise<StoreForPods> {
   const host = await hostForPods(stage);
   const started = await stores[kind]?.();

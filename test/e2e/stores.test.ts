@@ -6,7 +6,7 @@ import { openStage, statusOf } from './stage.ts';
 import { startStoreForPods } from './store-for-pods.ts';
 import { isReady } from './watched.ts';
 
-/** The other stores than S3, through the pods of backups and back into a cluster. Emulators stand in for Microsoft's and Google's. */
+/** Backup and restore with object stores other than S3. Azure and GCS are emulated. */
 
 const seen = await openStage();
 const { stage, watched } = seen;
@@ -14,7 +14,7 @@ const limitMs = 240_000;
 
 const azure = await startStoreForPods(stage, 'azure');
 const gcs = await startStoreForPods(stage, 'gcs');
-/** Alibaba's store is spoken to as Amazon's is. So this one shows the fields and the Secret for it, and nothing of Alibaba's own. */
+/** Alibaba OSS is accessed through the S3 API, so this tests only its fields and Secret. */
 const s3 = await startStoreForPods(stage);
 
 const { AZURE_STORAGE_ACCOUNT: account, AZURE_STORAGE_KEY: key } = azure.credentials;
@@ -31,7 +31,7 @@ const secrets = {
 for (const [name, stringData] of Object.entries(secrets))
   await stage.apply({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData });
 
-/** By the name of the store: how a Backup names it, if it can, and how an EtcdBackup does. */
+/** By store: the destination in a Backup, if supported, and in an EtcdBackup. */
 const places = {
   abs: {
     store: azure.store,
@@ -64,7 +64,7 @@ const serving = (cluster: string) =>
 
 describe('other stores', { concurrency: true, skip: s3.skip }, () => {
   for (const [name, { store, to, theirs: place }] of Object.entries(places))
-    test(`${name}: a backup is kept there, and a cluster begins with it`, { timeout: 900_000 }, async (t) => {
+    test(`${name}: stores a backup, and a cluster is restored from it`, { timeout: 900_000 }, async (t) => {
       const cluster = await createCluster(seen, t, name, { size: 1 });
       await cluster.verify();
       const promised = cluster.writer.remember();

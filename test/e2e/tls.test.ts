@@ -22,14 +22,14 @@ import { containerOf } from './watched.ts';
 const seen = await openStage();
 const { stage, watched } = seen;
 
-/** Whether the member in this pod wants clients to speak TLS, and whether it hears others that do not. */
+/** The flags that show whether this member requires client TLS, and whether it accepts plaintext peers. */
 const flagsOf = (pod: KubeObject): string =>
   (pod['spec'] as { containers: { command: string[] }[] }).containers[0]?.command.join(' ') ?? '';
 const speaksTls = (pod: KubeObject): boolean => flagsOf(pod).includes('--listen-client-urls=https:');
 const speaksNothingElse = (pod: KubeObject): boolean =>
   speaksTls(pod) && !/--listen-peer-urls=\S*http:/.test(flagsOf(pod));
 
-/** A client that comes to each member as that wants it, as soon as it knows the certificates. */
+/** A client that uses each member's current TLS mode, once it has the certificates. */
 function comingTo(name: string, known: Partial<ClientTls>): Connect {
   return (endpoint, options) => {
     const pod = watched.pods(name).find((each) => `${ipOf(each)}:2379` === endpoint);
@@ -49,14 +49,14 @@ const patch = (name: string, spec: object) =>
 
 const runsOf = (cluster: TestCluster) => cluster.pods().map(containerOf);
 
-describe('certificates of etcd', { concurrency: 2 }, () => {
-  describe('made by Quorate', { concurrency: 1 }, () => {
+describe('etcd certificates', { concurrency: 2 }, () => {
+  describe('issued by Quorate', { concurrency: 1 }, () => {
     const known: Partial<ClientTls> = {};
     const options = { claims: true, connect: comingTo('own', known) };
     const cluster = adoptCluster(seen, { after }, 'own', options);
     const chapter = storyteller();
 
-    chapter('it begins without, and they are turned on: no write is lost', async () => {
+    chapter('TLS is enabled on a running cluster: no write is lost', async () => {
       await stage.apply(etcdCluster('own', specOf(options)));
       await cluster.settled(3);
       const before = await cluster.ids();
@@ -79,7 +79,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       assert.ok(cluster.writer.longestPauseMs() < 20_000, 'clients could always go on soon');
     });
 
-    chapter('etcdctl in a pod comes with the right certificate by itself', async () => {
+    chapter('etcdctl in a pod uses the right certificate by default', async () => {
       await stage.kubectl('exec', 'own-1', '--', 'etcdctl', 'put', 'greeting', 'hello');
       const service = '--endpoints=https://own-client:2379';
       assert.match(
@@ -88,7 +88,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       );
     });
 
-    chapter('applications are told whom to trust, and a backup is made of it', async () => {
+    chapter('applications get the CA, and the cluster is backed up', async () => {
       const host = `own-client.${stage.namespace}.svc`;
       const { uri, 'ca.crt': authority } = await secret('own-app');
       assert.deepEqual([uri, authority], [`https://${host}:2379`, known.authority]);
@@ -109,22 +109,19 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       await cluster.until('the backup is complete', isComplete);
     });
 
-    chapter(
-      'a client that trusts somebody else does not speak to them, nor does one without TLS',
-      async () => {
-        const [pod] = cluster.pods();
-        assert.ok(pod);
-        const other = await createAuthority('somebody else', yearFrom(new Date()));
-        const endpoint = `${ipOf(pod)}:2379`;
-        const wrong = { ...known, authority: other.certificate };
-        for (const client of [comingTo('own', wrong)(endpoint, {}), connectEtcd(endpoint)]) {
-          await assert.rejects(client.status(), { code: 'ETCD_UNREACHABLE' });
-          client.close();
-        }
-      },
-    );
+    chapter('a client with another CA or without TLS cannot connect', async () => {
+      const [pod] = cluster.pods();
+      assert.ok(pod);
+      const other = await createAuthority('somebody else', yearFrom(new Date()));
+      const endpoint = `${ipOf(pod)}:2379`;
+      const wrong = { ...known, authority: other.certificate };
+      for (const client of [comingTo('own', wrong)(endpoint, {}), connectEtcd(endpoint)]) {
+        await assert.rejects(client.status(), { code: 'ETCD_UNREACHABLE' });
+        client.close();
+      }
+    });
 
-    chapter('a certificate that is about to end is renewed, and nobody restarts for it', async () => {
+    chapter('an expiring certificate is renewed without a restart', async () => {
       const runs = runsOf(cluster);
       const renewed = await letRenew(stage, 'etcd', 'own');
       // A kubelet brings the files up to date within a minute or two.
@@ -133,7 +130,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       await cluster.verify();
     });
 
-    chapter('they are turned off again: no write is lost', async () => {
+    chapter('TLS is disabled: no write is lost', async () => {
       await patch('own', { tls: null });
       const isPlain = (pod: KubeObject) => !flagsOf(pod).includes('cert-file');
       await cluster.until('nobody speaks TLS', () => cluster.pods().every(isPlain), 240_000);
@@ -142,7 +139,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
     });
   });
 
-  describe('made by an issuer of cert-manager', { concurrency: 1 }, () => {
+  describe('issued by cert-manager', { concurrency: 1 }, () => {
     const known: Partial<ClientTls> = {};
     const cluster = adoptCluster(seen, { after }, 'accounts', { connect: comingTo('accounts', known) });
     const certManager = certManagerOn(stage);
@@ -155,7 +152,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
     const chapter = storyteller();
     after(certManager.remove);
 
-    chapter('it says what hinders that, and begins when there is a certificate', async () => {
+    chapter('it reports why issuance fails, and bootstraps once there is a certificate', async () => {
       const page = await readFile('docs/operations/tls.md', 'utf8');
       const [, example = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? [];
       await stage.apply(parse(example));
@@ -172,7 +169,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       assert.ok(cluster.pods().every(speaksNothingElse));
     });
 
-    chapter('a renewed certificate reaches all members, and nobody restarts for it', async () => {
+    chapter('a renewed certificate reaches all members without a restart', async () => {
       const runs = runsOf(cluster);
       await issue();
       const { serialNumber } = new X509Certificate(known.certificate ?? '');
@@ -181,7 +178,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       assert.deepEqual(runsOf(cluster), runs);
     });
 
-    chapter('cert-manager is asked for none when nobody speaks TLS any more: no write is lost', async () => {
+    chapter('no certificate is requested once TLS is disabled: no write is lost', async () => {
       await patch('accounts', { tls: null });
       await cluster.until('it is not', async () => !(await certManager.find('accounts-tls')), 480_000);
       await cluster.settled(3);
@@ -190,20 +187,21 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
     });
   });
 
-  describe('given, as the coreos etcd-operator takes them', { concurrency: 1 }, () => {
+  describe('user-provided, as for the coreos etcd-operator', { concurrency: 1 }, () => {
     const known: Partial<ClientTls> = {};
     const cluster = adoptCluster(seen, { after }, 'example', { connect: comingTo('example', known) });
     const theirs = createAuthority('somebody', yearFrom(new Date()));
     const chapter = storyteller();
 
-    chapter('its example begins when the Secrets are there', async () => {
+    chapter('its example bootstraps once the Secrets exist', async () => {
       await createExample(stage, 'tls-cluster');
-      // It names no version, and nobody has an image of the one that this means.
+      // The example names no version, and no image of the default is available.
       await patch('example', { version: olderVersion });
       await cluster.says('Blocked', 'CertificateMissing', /etcd-client-tls.*no such Secret/);
       const { namespace } = stage;
       const authority = await theirs;
-      // etcd asks the DNS backwards whose address it is that comes with a wildcard. A small Kubernetes for tests may not know.
+      // etcd does a reverse DNS lookup for a peer with a wildcard certificate. A small test cluster may not support
+      // that.
       const each =
         stage.bench.kubernetes === 'real'
           ? [1, 2, 3, 4, 5, 6, 7, 8].map((number) => `example-${number}`)
@@ -235,7 +233,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       assert.ok(cluster.pods().every(speaksNothingElse));
     });
 
-    chapter('who has no certificate is no client', async () => {
+    chapter('a client without a certificate is rejected', async () => {
       const [pod] = cluster.pods();
       const { authority = '' } = known;
       const { certificate, key } = await (await createAuthority('else', yearFrom(new Date()))).issue({
@@ -251,7 +249,7 @@ describe('certificates of etcd', { concurrency: 2 }, () => {
       client.close();
     });
 
-    chapter('one that nobody renews is told of two weeks before it ends', async () => {
+    chapter('an unrenewed certificate is reported two weeks before it expires', async () => {
       const dayMs = 24 * 3_600_000;
       const endsIn = async (days: number) => {
         const { certificate, key } = await (await theirs).issue(

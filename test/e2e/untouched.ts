@@ -6,7 +6,7 @@ interface PodStatus {
   containerStatuses?: { containerID?: string; restartCount?: number }[];
 }
 
-/** What must stay the same of a cluster that nobody touches: its pods and their processes, claims and services. */
+/** What must not change in an untouched cluster: pods, their processes, PVCs and Services. */
 export async function fingerprint(stage: Stage, name: string): Promise<string[]> {
   const objects = await stage.list(
     'pods,services,persistentvolumeclaims',
@@ -24,7 +24,6 @@ function describe({ kind, metadata, ...rest }: KubeObject): string {
   return [kind, metadata.name, metadata.uid, ...processes, deleting].join(' ').trim();
 }
 
-/** Fails unless everything of the cluster is the very same as when the fingerprint was taken. */
 export async function assertUntouched(stage: Stage, name: string, before: string[]): Promise<void> {
   assert.ok(before.length > 0, `there is something of ${name} to leave alone`);
   assert.deepEqual(await fingerprint(stage, name), before);

@@ -9,29 +9,28 @@ import { clusterTypes } from './kinds.ts';
 import type { Stage } from './stage.ts';
 
 /**
- * All that exists and was decided on a stage, kept up to date by watches of the test's own: many tests can wait
- * side by side without asking the API again and again, and nothing that was there for a moment only is missed.
- * Clusters are told apart by name, whatever their engine.
+ * The objects and decisions of a stage, kept current by watches. Parallel tests can wait without polling the API, and
+ * short-lived states are not missed. Clusters are keyed by name, whatever their engine.
  */
 export interface Watched {
   resource(cluster: string): KubeObject | undefined;
-  /** Those of the cluster, sorted by name. */
+  /** Sorted by name. */
   pods(cluster: string): KubeObject[];
   claims(cluster: string): KubeObject[];
   services(cluster: string): KubeObject[];
-  /** Every pod and claim there ever was of the cluster, by uid, as it was last seen. */
+  /** Every pod and PVC that the cluster ever had, by uid, as last seen. */
   past(cluster: string): KubeObject[];
   /**
-   * What kept the data of each member that ever was ready: the uids of its claims, or of its pods where it has no
-   * claim. A member with two has begun again under a name that was spent.
+   * For each member that was ever ready, the uids of its PVCs, or of its pods if it has no PVC. Two uids mean that the
+   * name was reused.
    */
   carriers(cluster: string): Map<string, Set<string>>;
   /**
-   * Whether the process that this pod runs was ready at any time. Kubernetes from 1.37 on takes that back for a second when it
-   * has put another image in its place.
+   * Whether the pod's current process was ever ready. Kubernetes 1.37 and later resets readiness for a second after an
+   * in-place image change.
    */
   hasServed(pod: KubeObject): boolean;
-  /** The records of its passes, in their order. */
+  /** The decision records, in order. */
   decisions(cluster: string): Decision[];
   stop(): Promise<void>;
 }
@@ -104,7 +103,7 @@ export function watch({ kubeconfigPath, namespace, operator: { natsUrl } }: Stag
 
 function clusterOf({ kind, metadata }: KubeObject): string {
   if (clusterTypes.some((type) => type.kind === kind)) return metadata.name;
-  // The pod that archives WAL or binlogs is no member.
+  // The pod that archives WAL or binlogs is not a member.
   return metadata.labels?.[labels.engine] === 'log' ? '' : (metadata.labels?.[labels.cluster] ?? '');
 }
 
@@ -116,11 +115,11 @@ interface PodShape {
   };
 }
 
-/** The container that runs the database now; another one after each start. */
+/** The id of the database container, which changes with each restart. */
 export const containerOf = (pod: KubeObject): string | undefined =>
   (pod as PodShape).status?.containerStatuses?.[0]?.containerID;
 
-/** Whether a pod is ready; nothing else ever is. */
+/** False for anything but a pod. */
 export const isReady = (object: KubeObject): boolean =>
   object.kind === 'Pod' &&
   (object as PodShape).status?.conditions?.some(

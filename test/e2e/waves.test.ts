@@ -4,7 +4,10 @@ import { createCluster } from './cluster.ts';
 import { quorate } from './command-line.ts';
 import { openStage, statusOf } from './stage.ts';
 
-/** The command of docs/operations/fleet-upgrades.md, with a real database. What waves do with many clusters, test/integration/teams tells. */
+/**
+ * The command of docs/operations/fleet-upgrades.md, with a real database. test/integration/teams covers waves of many
+ * clusters.
+ */
 
 const seen = await openStage();
 const { stage } = seen;

@@ -14,7 +14,7 @@ import { type Case, casesOf } from './run/sweep.ts';
 
 /** `npm run faults`: breaks a running Quorate in every way that a plan describes. `usage` explains the options. */
 
-/** The cases that are wanted; that of a sweep brings the undisturbed one. */
+/** The selected cases. A sweep case also selects the undisturbed one. */
 function chooseCases(plans: readonly Plan[], { only, quick }: Options): Case[] {
   const all = plans.filter((plan) => !quick || plan.quick).flatMap(casesOf);
   const isMeant = ({ name, plan }: Case) => only.length === 0 || only.includes(name) || only.includes(plan);
@@ -37,7 +37,7 @@ function say({ name, durationMs, failure, struck }: CaseResult, seed: number): v
   console.log(`once more: npm run faults -- --only ${name} --seed ${seed}`);
 }
 
-/** Says how many writes each scenario of a sweep has; throws where the sweep would not reach all of them. */
+/** Prints the number of writes per scenario; throws if the sweep would miss any. */
 function checkWrites({ name, sweep }: Plan, writes = new Map<string, string[]>()): void {
   for (const [scenario, all] of writes) {
     console.log(styleText('dim', `  ${name}, ${scenario}: ${all.length} writes: ${all.join(', ')}`));
@@ -64,7 +64,7 @@ async function main(options: Options): Promise<boolean> {
   }
   try {
     const told = (result: CaseResult) => say(result, seed);
-    // How it goes undisturbed must be known before the rest can be compared with it.
+    // The undisturbed cases run first, as the baseline.
     const first = await lanes.run(
       cases.filter(({ isUndisturbed }) => isUndisturbed),
       told,

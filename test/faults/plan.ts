@@ -3,13 +3,13 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { actions, checks } from './words.ts';
 
-/** A word of a plan with what it was given, e.g. `scale: {size: 3}`. */
+/** An action or check with its arguments, e.g. `scale: {size: 3}`. */
 export interface Phrase {
   word: string;
   given: unknown;
 }
 
-/** A phrase is written as an object of one field, or where nothing is given, as the word alone. */
+/** A phrase is an object with one field, or just the name if it has no arguments. */
 const phraseOf = (vocabulary: Record<string, { given: z.ZodType }>, kind: string) =>
   z.union([z.string(), z.record(z.string(), z.unknown())]).transform((text, context): Phrase => {
     const [[word, given] = ['', {}], ...more] =
@@ -26,20 +26,20 @@ const phraseOf = (vocabulary: Record<string, { given: z.ZodType }>, kind: string
     return z.NEVER;
   });
 
-/** How each write of a scenario is struck: the worker is killed right before or after it, or stopped before it. */
+/** The faults at each write: the worker is killed just before or after it, or stopped before it. */
 export const strikes = ['kill-before', 'kill-after', 'stop-before'] as const;
 export type StrikeKind = (typeof strikes)[number];
 
 export const planSchema = z.strictObject({
-  /** As the file is called. */
+  /** The file's name. */
   name: z.string().regex(/^[a-z0-9-]+$/),
   /** What it shows, in a sentence. */
   about: z.string(),
   /** Runs in `npm test` too. */
   quick: z.boolean().default(false),
-  /** What is done and broken, in this order; each word is a file of `actions/`. */
+  /** The actions, in order; see `actions/`. */
   steps: z.array(phraseOf(actions, 'action')).min(1),
-  /** What must hold from the first step to the end, besides what must in every case; each word is a file of `checks/`. */
+  /** Invariants in addition to those of every case; see `checks/`. */
   holds: z.array(phraseOf(checks, 'check')).default([]),
   /** Makes a case of every write: see `run/sweep.ts`. */
   sweep: z
@@ -55,7 +55,7 @@ export const planSchema = z.strictObject({
 
 export type Plan = z.infer<typeof planSchema>;
 
-/** Reads a plan; throws an error that says what is wrong with it. */
+/** Throws if the plan is invalid. */
 export function readPlan(path: string): Plan {
   const read = planSchema.safeParse(parse(readFileSync(path, 'utf8')));
   if (read.success) return read.data;

@@ -1,17 +1,17 @@
 import type { z } from 'zod';
 import type { Scene } from './run/scene.ts';
 
-/** A word that does something in a case: to a cluster, to Quorate, or to what either stands on. */
+/** A plan step that acts on a cluster, on Quorate, or on their infrastructure. */
 export interface Action {
-  /** What may be given to it. */
+  /** The schema of its arguments. */
   given: z.ZodType;
   run(scene: Scene, given: unknown): Promise<void>;
 }
 
-/** A word that says what must hold. */
+/** An invariant of a plan. */
 export interface Check {
   given: z.ZodType;
-  /** Called before the first step; what it returns is called after the last, and throws where it does not hold. */
+  /** Called before the first step. The returned function is called after the last, and throws on a violation. */
   begin(scene: Scene, given: unknown): () => Promise<void> | void;
 }
 

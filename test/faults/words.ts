@@ -27,31 +27,31 @@ import { membersUntouched } from './checks/members-untouched.ts';
 import { served } from './checks/served.ts';
 import type { Action, Check } from './vocabulary.ts';
 
-/** The words of plans. Each is explained where it is implemented. */
+/** The actions of plans. Each is documented at its implementation. */
 export const actions: Record<string, Action> = {
-  // What is asked of clusters.
+  // Cluster changes.
   create,
   scale,
   upgrade,
   losePod,
   delete: deleteCluster,
-  // What is waited for, and what is compared.
+  // Waits and comparisons.
   settle,
   blocked,
   rest,
   sameEnd,
   untouched,
-  // What happens to workers at a write.
+  // Worker faults at a write.
   strike,
   untilStruck,
   release,
-  // What happens to whole workers, and to what lies between them and others.
+  // Worker and network faults.
   start,
   cut,
   mend,
-  // How the API misbehaves.
+  // API faults.
   apiFaults,
-  // What happens to members and to their node.
+  // Member and node faults.
   lead,
   hitMembers,
   untilHit,

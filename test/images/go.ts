@@ -3,7 +3,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-/** Compiles programs from their makers' Go modules into an image: path in the image → `package@version`. Go checks their checksums. */
+/**
+ * Compiles programs from their upstream Go modules into an image: path in the image → `package@version`. Go verifies
+ * the checksums.
+ */
 export async function buildGoPrograms(programs: Record<string, string>, root: string): Promise<void> {
   for (const [target, source] of Object.entries(programs)) {
     // `go install` refuses a module that has `replace` directives. As a dependency, it builds.

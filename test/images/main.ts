@@ -44,7 +44,7 @@ async function provide(all: Ctr[], recipe: ImageRecipe, root: string): Promise<s
   return 'built';
 }
 
-/** Of two recipes for one name the first counts: the chart's NATS may have the tag of a version that is tested. */
+/** The first recipe for a name wins: the chart's NATS may have the same tag as a tested version. */
 function recipesOf(only: string | undefined): ImageRecipe[] {
   const gate = recipes.filter(({ isInGate }) => isInGate);
   const sets: Record<string, ImageRecipe[]> = { gate, current: [...currentRecipes, ...bundledImages('.')] };

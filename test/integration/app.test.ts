@@ -21,7 +21,7 @@ import { freePort } from '../../services/cli/processes/servers.ts';
 import { createTestLog } from '../support/log.ts';
 import { until } from '../support/wait.ts';
 
-/** An App whose "database" is a script, on the sandbox: its members are asked by commands of its own. */
+/** An App whose "database" is a script, on the sandbox. Its own commands query the members. */
 
 const dir = await mkdtemp(join(tmpdir(), 'quorate-app-'));
 let kubeconfigPath = '';
@@ -74,7 +74,7 @@ const pass = (): Promise<Decision> =>
     signal,
   });
 
-test('members of an App say what they are, and leave when they may', async () => {
+test('App members report their role, and are removed only when they allow it', async () => {
   await installCrds(kube, [crdOf(appResource)], { log: createTestLog(), signal });
   await kube.create(type, {
     apiVersion: 'quorate.io/v1alpha1',
@@ -101,7 +101,7 @@ test('members of an App say what they are, and leave when they may', async () =>
   });
 });
 
-test('a command in a pod is bounded in time and in output, and its exit code is told', async () => {
+test('a command in a pod has a timeout and an output limit, and reports its exit code', async () => {
   const member = { namespace, name: 'db-0', container: 'app' };
   const run = (script: string, timeoutMs = 60_000) => kube.exec(member, shell(script), { timeoutMs });
   assert.deepEqual(await run('echo one; exit 3'), { exitCode: 3, output: 'one\n' });

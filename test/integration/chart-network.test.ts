@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { existingServers, render, replicated, workloadsOf } from '../support/chart.ts';
 
-/** In place of a port: all those of the members of database clusters, and of nobody else. */
+/** A pseudo port: any port, but only of database members. */
 const anyOfMembers = 0;
 
 test('the chart lets through what the services need, and nothing else', async () => {
@@ -33,7 +33,7 @@ test('the chart lets through what the services need, and nothing else', async ()
   }
 });
 
-test('the small pod is open for what its services need, and its Redis for nobody', async () => {
+test('the small pod exposes only what its services need, and never its Redis', async () => {
   const out = [53, 5353, 443, 6443, 4222, anyOfMembers];
   assert.deepEqual(
     openPorts(await render({})),
@@ -45,7 +45,7 @@ test('the small pod is open for what its services need, and its Redis for nobody
 
 type Ports = Record<string, { in: number[]; out: number[] }>;
 
-/** The ports that policies open for each workload; none is open where no policy denies all, as all are then. */
+/** The ports that policies open for each workload. Without a deny-all policy none is listed, since all are open. */
 function openPorts(objects: KubeObject[]): Ports {
   const policies = objects.flatMap(({ kind, spec }) =>
     kind === 'NetworkPolicy' ? [spec as PolicySpec] : [],

@@ -33,7 +33,7 @@ describe('the values of the chart', () => {
     assert.deepEqual(urls, ['nats://127.0.0.1:4222', 'redis://127.0.0.1:6379']);
   });
 
-  test('has a standby with servers of its own, and a Lease that depends on the bundled servers alone', async () => {
+  test('has a standby with its own servers, and a Lease that depends only on the bundled servers', async () => {
     const leaseOf = async (given: object) =>
       workloadsOf(await render(given)).flatMap(({ metadata, spec }) => {
         const settings =
@@ -53,7 +53,7 @@ describe('the values of the chart', () => {
     assert.doesNotMatch(JSON.stringify(workloadsOf(await render({})).at(-1)), /persistentVolumeClaim/);
   });
 
-  test('keeps the history on a volume, which outlives containers, and by default on a claim, which outlives the pod', async () => {
+  test('keeps the history on a volume that survives container restarts, by default a PVC that survives the pod', async () => {
     const volumeOfStore = async (values: object) => {
       const objects = await render(values);
       const folder = /store_dir: ([\w/]+)/.exec(JSON.stringify(objects))?.[1];
@@ -66,7 +66,7 @@ describe('the values of the chart', () => {
     assert.ok('emptyDir' in (await volumeOfStore({ nats: { persistence: { enabled: false } } })));
   });
 
-  test('gives the operator the settings of a worker, and the same roles and claim in both sizes', async () => {
+  test('gives the operator the settings of a worker, and the same roles and PVC in both sizes', async () => {
     const [small = [], large = []] = await Promise.all(
       [{}, replicated].map((size) =>
         render({ ...size, redis: existingServers.redis, kubes: { enabled: true } }),
@@ -81,7 +81,7 @@ describe('the values of the chart', () => {
     assert.deepEqual(settingsOf(workloadsOf(small)[0]), settingsOf(workerOf(large)));
   });
 
-  test('replicated, has two of each service, of which new ones begin before old ones end', async () => {
+  test('replicated, has two of each service and starts new pods before stopping old ones', async () => {
     const workloads = workloadsOf(await render(replicated));
     for (const service of ['watcher', 'worker', 'observer']) {
       const spec = workloads.find(({ metadata }) => metadata.name === `quorate-${service}`)?.spec;
@@ -89,7 +89,7 @@ describe('the values of the chart', () => {
     }
   });
 
-  test('lets the bundled NATS store what the streams may hold, and no more than its claim', async () => {
+  test('sizes the bundled NATS for the stream limits, within its PVC', async () => {
     const objects = await render({});
     const config = objects.find(({ kind }) => kind === 'ConfigMap')?.['data'] as {
       'nats.conf': string;
@@ -101,7 +101,7 @@ describe('the values of the chart', () => {
     assert.ok(Number(megabytes) < 4 * 1024);
   });
 
-  test('changes the persistence of NATS by fields that an upgrade may change', async () => {
+  test('changes NATS persistence only through mutable fields', async () => {
     const persistence = { size: '5Gi', storageClass: 'fast', chown: false };
     const [on, off, other] = await Promise.all(
       [{}, { enabled: false }, persistence].map((each) =>
@@ -136,7 +136,7 @@ describe('the values of the chart', () => {
     assert.match(JSON.stringify(await render(stored)), /"claimName":"mine"/);
   });
 
-  test('lets workers run commands in pods only where that is asked for', async () => {
+  test('lets workers exec in pods only if enabled', async () => {
     const mayRun = async (worker: object) =>
       (await render({ worker })).flatMap(({ kind, metadata, rules = [] }) =>
         (rules as { resources?: string[] }[]).some(({ resources }) => resources?.includes('pods/exec'))
@@ -147,7 +147,7 @@ describe('the values of the chart', () => {
     assert.deepEqual(await mayRun({ exec: true }), ['ClusterRole quorate-quorate-worker']);
   });
 
-  test('samples usage unless that is turned off, and measures claims where workers may run commands', async () => {
+  test('samples usage unless disabled, and measures PVCs if workers may exec', async () => {
     const sampling = async (given: object) => {
       const objects = await render(given);
       const environment = workloadsOf(objects)[0]?.spec.template.spec.containers[0]?.env ?? [];
@@ -160,7 +160,7 @@ describe('the values of the chart', () => {
     assert.deepEqual(await sampling({ usage: { everyMinutes: 0 } }), ['0', false]);
   });
 
-  test('has budgets in the version that the Kubernetes knows', async () => {
+  test('uses the PDB version that Kubernetes serves', async () => {
     for (const [kubeVersion, apiVersion, evicts] of [
       ['1.20.2', 'policy/v1beta1', undefined],
       ['1.21.0', 'policy/v1', undefined],
@@ -178,7 +178,7 @@ describe('the values of the chart', () => {
     }
   });
 
-  test('installs no server where one exists, and reads its credentials from Secrets', async () => {
+  test('installs no server if an existing one is given, and reads its credentials from Secrets', async () => {
     const objects = await render({ ...existingServers, ...replicated });
     assert.deepEqual(
       workloadsOf(objects).map(({ kind }) => kind),
@@ -200,7 +200,7 @@ describe('the values of the chart', () => {
       QUORATE_HTTP_PORT: '8080',
       QUORATE_CONCURRENCY: '20',
       QUORATE_USAGE_MS: '900000',
-      // Pods of backups run what the worker runs.
+      // Backup pods run the worker's image.
       QUORATE_IMAGE: container?.image,
       QUORATE_CLUSTER_WIDE: 'all',
       NATS_URL: 'tls://nats-1.example,tls://nats-2.example:4223',
@@ -223,7 +223,7 @@ describe('the values of the chart', () => {
     ]);
   });
 
-  test('with KEDA, scales the workers by the tasks that wait', async () => {
+  test('with KEDA, scales the workers by queue length', async () => {
     const listName = new QueueKeys(queuePrefix).toKey(queueName('local'), 'wait');
     const bundled = await render(autoscaled, '1.20.2', keda);
     const existing = await render({ ...existingServers, ...autoscaled }, '1.35.0', keda);
@@ -251,7 +251,7 @@ describe('the values of the chart', () => {
     });
   });
 
-  test('leaves the number of workers to what scales them', async () => {
+  test('leaves the number of workers to the autoscaler', async () => {
     const scalers = ['HorizontalPodAutoscaler', 'ScaledObject'];
     for (const [apis, given, wanted] of [
       [[], replicated, []],
@@ -270,7 +270,7 @@ describe('the values of the chart', () => {
     }
   });
 
-  test('tells what to do next, with the names of this release', async () => {
+  test('prints next steps with the names of this release', async () => {
     const notes = async (...set: string[]) => {
       const install = ['install', 'mine', chart, '--namespace', 'here', '--dry-run=client'];
       return (await helm([...install, ...set])).split('NOTES:')[1] ?? '';
@@ -298,7 +298,7 @@ describe('the values of the chart', () => {
     await assert.rejects(render({ ...existingServers, channel: 'next' }), /kubeId/);
   });
 
-  test('refuses a wrong value by its name', async () => {
+  test('rejects an invalid value by name', async () => {
     for (const [set, complaint] of [
       ['worker.replicas=many', /worker\/replicas|worker\.replicas/],
       ['wroker.replicas=3', /wroker/],

@@ -24,7 +24,7 @@ import {
   workloadsOf,
 } from '../support/chart.ts';
 
-/** What people install, each with what is special about it. */
+/** Typical installations. */
 const cases: [what: string, rendering: Parameters<typeof render>][] = [
   ['the defaults', [{}]],
   ['the defaults on 1.20', [{}, '1.20.2']],
@@ -104,7 +104,7 @@ describe('the chart', () => {
   everywhere('has only fields that the newest Kubernetes knows', (object) => {
     const version = object.apiVersion.split('/').at(-1) ?? '';
     const model = `${version.charAt(0).toUpperCase()}${version.slice(1)}${object.kind}`;
-    // Kinds of others, and those that only older versions have, are for a real API server to judge.
+    // Only a real API server can validate third-party kinds and old API versions.
     if (modelFields(model)) assert.deepEqual(unknownFields(object, model), []);
   });
 
@@ -171,7 +171,7 @@ describe('the chart', () => {
   );
 
   everywhere(
-    'gives no rights to everything, none to roles, and to Secrets only those that passwords need',
+    'grants no wildcards, nothing on roles, and on Secrets only what passwords need',
     ({ kind, metadata, ...object }) => {
       if (!/Role$/.test(kind)) return;
       for (const rule of object['rules'] as Record<string, string[]>[]) {
@@ -189,7 +189,7 @@ describe('the chart', () => {
     },
   );
 
-  test('binds every role, and none of others', () => {
+  test('binds all its own roles and no others', () => {
     for (const [what, objects] of rendered) {
       const roles = objects.filter(({ kind }) => /Role$/.test(kind));
       const bound = objects.flatMap((object) => {
@@ -204,7 +204,7 @@ describe('the chart', () => {
     }
   });
 
-  everywhere('gives rights to no account that no pod has', ({ subjects = [] }, among) => {
+  everywhere('binds only service accounts that a pod uses', ({ subjects = [] }, among) => {
     const used = workloadsOf(among).map(({ spec }) => spec.template.spec.serviceAccountName);
     for (const { name } of subjects as { name: string }[]) assert.ok(used.includes(name), name);
   });
@@ -248,13 +248,13 @@ describe('the chart', () => {
         mounts.some((mount) => value.startsWith(`${mount}/`)),
         `${value} is not mounted`,
       );
-      // Any file that can be read does.
+      // Any readable file will do.
       return [name, import.meta.filename];
     });
     schema.parse(Object.fromEntries(given));
     const main = `/app/services/${container.name}/main.ts`;
     assert.deepEqual(container.command, ['node', ...nodeOptionsOf(container.name), main]);
-    // So that the watcher takes none of Quorate's own pods for a member.
+    // So that the watcher does not mistake Quorate's own pods for members.
     assert.notEqual(spec.template.metadata.labels[labels.managedBy], labels.managedByValue);
   });
 
@@ -271,7 +271,7 @@ describe('the chart', () => {
     },
   );
 
-  everywhere('selects pods that there are', (object, among) => {
+  everywhere('selects only pods that exist', (object, among) => {
     const spec = (object['spec'] ?? {}) as { selector?: Selector; podSelector?: Selector };
     const isMonitor = object.kind === 'ServiceMonitor' || object.kind === 'CustomResourceDefinition';
     const selector = isMonitor ? undefined : (spec.podSelector ?? spec.selector);

@@ -10,7 +10,7 @@ import { until } from '../support/wait.ts';
 
 const pidOf = ({ pid }: ChildProcess): number => pid ?? assert.fail('it did not start');
 
-test('up brings the example to Available, refuses a second run, mends what dies and leaves nothing behind', async (t) => {
+test('up brings the example to Available, refuses a second run, restarts dead processes and leaves nothing behind', async (t) => {
   const dir = freshFolder(t);
   const run = quorate(t, ['up', '--example', '--dir', dir]);
   const [, kubeconfig] = await said(run, /^KUBECONFIG=(\/.+)$/m);
@@ -25,7 +25,8 @@ test('up brings the example to Available, refuses a second run, mends what dies 
   assert.equal(await second.exited, 1);
   assert.match(second.output, new RegExp(`already running in this folder: process ${run.child.pid} `));
 
-  // On a busy machine the members may just elect anew, or NATS be late with what the last pass found, which it says.
+  // On a busy machine an election may be running, or NATS may be late with the last reconcile, which the command
+  // reports.
   await until('it tells the role of each member', async () => {
     const status = quorate(t, ['status', '--json', '--dir', dir]);
     assert.equal(await status.exited, 0);
@@ -65,7 +66,7 @@ test('up brings the example to Available, refuses a second run, mends what dies 
   assert.equal(await quorate(t, ['status', '--dir', dir]).exited, 1);
 });
 
-test('after kill -9 everything it started ends by itself, what was given goes on, and the folder is free again', async (t) => {
+test('after kill -9 its children exit, external servers keep running, and the folder is unlocked', async (t) => {
   const dir = freshFolder(t);
   const redis = await startRedis();
   t.after(() => redis.stop());
@@ -81,7 +82,7 @@ test('after kill -9 everything it started ends by itself, what was given goes on
 
   const next = quorate(t, ['up', '--workers', '2', '--dir', dir]);
   await said(next, /Running: .*watcher, worker-1, worker-2, observer\n/);
-  // From that word on a cluster can be applied.
+  // A cluster can be applied once that line is printed.
   const example = join(import.meta.dirname, '../../deploy/examples/etcd-cluster.yaml');
   const environment = { ...process.env, KUBECONFIG: join(dir, 'sandbox/kubeconfig') };
   await promisify(execFile)(process.env['KUBECTL'] ?? 'kubectl', ['apply', '-f', example], {
@@ -92,7 +93,7 @@ test('after kill -9 everything it started ends by itself, what was given goes on
   assert.equal(await next.exited, 0);
 });
 
-test('asked to stop in the middle of the start, it stops what it has started by then', async (t) => {
+test('interrupted during startup, it stops what it has started', async (t) => {
   const dir = freshFolder(t);
   const run = quorate(t, ['up', '--dir', dir]);
   await until('something runs', () =>
@@ -104,7 +105,7 @@ test('asked to stop in the middle of the start, it stops what it has started by 
   assert.deepEqual(stillRunning(started), []);
 });
 
-test('what is missing is told in one list, with the packages and the variables', async (t) => {
+test('missing programs are listed together, with their packages and variables', async (t) => {
   const dir = freshFolder(t);
   const nowhere = { PATH: dir, BWRAP: undefined };
   const run = quorate(t, ['up', '--no-install', '--dir', join(dir, 'run')], nowhere);
@@ -114,7 +115,7 @@ test('what is missing is told in one list, with the packages and the variables',
   assert.match(run.output, /All at once: sudo apt-get install .*bubblewrap etcd-server etcd-client\n/);
 });
 
-test('a file that the API refuses ends it with what kubectl says, and nothing is left running', async (t) => {
+test("exits with kubectl's error if the API rejects a file, and leaves nothing running", async (t) => {
   const dir = freshFolder(t);
   const file = join(dir, 'missing.yaml');
   const run = quorate(t, ['up', '--file', file, '--dir', join(dir, 'run')]);

@@ -9,7 +9,7 @@ import { settings } from '../../libs/service/config.ts';
 import { watcherSettings } from '../../services/watcher/settings.ts';
 import { workerSettings } from '../../services/worker/settings.ts';
 
-/** No Docker is at hand where these tests run, so docker-compose.yml is read, and compared with what it speaks of. */
+/** Docker is not available to these tests, so docker-compose.yml is checked statically. */
 interface Service {
   image: string;
   command: string[] | string;
@@ -26,14 +26,14 @@ const compose = parse(readFileSync('docker-compose.yml', 'utf8'), { merge: true 
 const { services } = compose;
 const schemas = { watcher: watcherSettings, worker: workerSettings, observer: settings };
 
-test('docker-compose.yml keeps to the schema of the Compose specification', () => {
+test('docker-compose.yml conforms to the Compose schema', () => {
   const ajv = new Ajv({ strict: false, logger: false, allErrors: true });
-  // The names that the schema gives its parts are of a draft of JSON schema that is no more.
+  // The schema's ids belong to an obsolete JSON Schema draft.
   const named = ['id', '$schema'];
   const schema = JSON.parse(JSON.stringify(composeSchema), (key, value) =>
     named.includes(key) && typeof value === 'string' ? undefined : value,
   );
-  // Durations are Go's, which the format of JSON schema is not.
+  // Compose uses Go durations, not the JSON Schema format.
   ajv.addFormat('duration', /^(\d+(h|m|s|ms))+$/);
   const valid = ajv.validate(schema, compose);
   assert.ok(valid, ajv.errorsText());
@@ -52,13 +52,13 @@ test('it runs every service as the image has it, with settings that the service 
     for (const setting of Object.keys(environment)) assert.ok(setting in schema.shape, `${name}: ${setting}`);
     schema.parse(environment);
   }
-  // One network for all, so one port for each.
+  // The services share a network, so each needs its own port.
   const ports = Object.keys(schemas).map((name) => services[name]?.environment?.['QUORATE_HTTP_PORT']);
   assert.equal(new Set(ports).size, ports.length);
   assert.ok(Object.keys(schemas).every((name) => services[name]?.network_mode === 'service:k3s'));
 });
 
-test('it takes the versions that the chart takes', () => {
+test("it uses the chart's versions", () => {
   const { nats, redis } = values.parse({});
   const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
   assert.equal(services['nats']?.image, `${nats.image.repository}:${nats.image.tag}`);
@@ -67,7 +67,7 @@ test('it takes the versions that the chart takes', () => {
   assert.match(services['k3s']?.image ?? '', /:v1\.\d+\.\d+-k3s\d+$/);
 });
 
-test('whatever it waits for says when it is healthy, and every volume is declared', () => {
+test('every dependency has a health check, and every volume is declared', () => {
   for (const [name, { depends_on: waitsFor = {}, volumes = [], healthcheck }] of Object.entries(services)) {
     assert.ok(healthcheck, `${name} has no health check`);
     for (const [other, { condition }] of Object.entries(waitsFor)) {

@@ -7,14 +7,14 @@ import { connectEtcd } from '../../libs/engines/etcd/client/client.ts';
 import { connectingLimitMs } from '../../libs/engines/etcd/client/connecting.ts';
 import { until } from '../support/wait.ts';
 
-/** Listens at a port, which it tells, and is then frozen: who comes after the first two hears nothing at all. */
+/** Listens, prints its port, and is then frozen. Connection attempts after the first two get no response. */
 const listener = `
 const server = require('node:net').createServer();
 server.listen({ host: '127.0.0.1', port: 0, backlog: 1 }, () => console.log(server.address().port));`;
 
 const connecting = () => process.getActiveResourcesInfo().filter((each) => each === 'ConnectWrap').length;
 
-test('a client of a member that hears nothing leaves no attempt to connect behind', async (t) => {
+test('a client of an unresponsive member leaves no pending connection behind', async (t) => {
   const silent = spawn(process.execPath, ['-e', listener], { stdio: ['ignore', 'pipe', 'inherit'] });
   t.after(() => silent.kill('SIGKILL'));
   const port = Number(String((await once(silent.stdout, 'data'))[0]));

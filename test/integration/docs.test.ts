@@ -10,7 +10,7 @@ import { allLives } from '../e2e/lives/all.ts';
 import { columns, withRow } from '../e2e/lives/readme-table.ts';
 import { helm, objectsIn, render, workloadsOf } from '../support/chart.ts';
 
-/** What the documentation shows is what the chart takes; commands for a cluster are for the end-to-end tests. */
+/** Checks the docs against the chart. The end-to-end tests cover commands that need a cluster. */
 const pages = globSync(['*.md', 'docs/**/*.md'])
   .sort()
   .map((path) => ({
@@ -24,7 +24,7 @@ const blocks = (text: string, language: string): string[] =>
 const headingsOf = (text: string, level = '#+'): string[] =>
   [...text.matchAll(RegExp(`^${level} (.+)$`, 'gm'))].map(([, heading = '']) => heading);
 
-/** All YAML, but for the page whose engine there is only when somebody follows it. */
+/** All YAML, except that of the tutorial, whose engine does not exist until a reader writes it. */
 const examples: object[] = pages
   .filter(({ path }) => path !== 'docs/development/write-an-engine.md')
   .flatMap(({ text }) => blocks(text, 'yaml'))
@@ -46,7 +46,7 @@ describe('documentation', () => {
       .filter((line) => /^helm (install|upgrade) /.test(line));
     assert.ok(commands.length >= 4);
     for (const command of commands) {
-      // Rendered, where no cluster is at hand to install it in.
+      // Only rendered, since there is no cluster to install in.
       const ofCluster = ['--create-namespace', '--reset-then-reuse-values'];
       const args = command.split(' ').filter((word) => !ofCluster.includes(word));
       const objects = objectsIn(await helm(['template', ...args.slice(2)]));
@@ -58,8 +58,8 @@ describe('documentation', () => {
     }
   });
 
-  test('every example of a resource is one, to the last field', () => {
-    // Who uses a cluster, and what it needs, is of a kind of Kubernetes' own.
+  test('every example resource is valid and has no unknown field', () => {
+    // Applications and supporting objects use built-in Kubernetes kinds.
     const resources = examples
       .filter(isResource)
       .filter(({ apiVersion }) => !['v1', 'apps/v1'].includes(apiVersion));
@@ -71,12 +71,12 @@ describe('documentation', () => {
       const { group, version } = engine.resource;
       assert.equal(apiVersion, `${group}/${version}`);
       assert.equal(nameProblem(metadata.name), undefined);
-      // What the schema does not know, it drops.
+      // The schema drops unknown fields.
       assert.partialDeepStrictEqual(engine.resource.spec.parse(spec), spec, JSON.stringify(spec));
     }
   });
 
-  test('every example of values is one', async () => {
+  test('every example of chart values is valid', async () => {
     const values = examples.filter((example) => !isResource(example));
     assert.ok(values.length >= 3);
     const defaults = JSON.stringify(await render({}));
@@ -86,7 +86,7 @@ describe('documentation', () => {
     }
   });
 
-  test('every database has a page, and its row in the README leads there', () => {
+  test('every database has a page, linked from its row in the README', () => {
     const readme = readFileSync('README.md', 'utf8');
     const rows = [...readme.matchAll(/^\| \[[^\]]+\]\(docs\/engines\/([^)]+)\.md\) \|/gm)].map(
       ([, page]) => page,
@@ -116,7 +116,7 @@ describe('documentation', () => {
     );
   });
 
-  test('every link within the project leads somewhere', () => {
+  test('every internal link resolves', () => {
     for (const { path, text } of pages) {
       for (const [, link = '', anchor] of text.matchAll(/\]\(([^)#\s]*)(?:#([^)]*))?\)/g)) {
         if (/^https?:/.test(link)) continue;
@@ -129,7 +129,7 @@ describe('documentation', () => {
     }
   });
 
-  test('the README leads to every page', () => {
+  test('the README links to every page', () => {
     const readme = readFileSync('README.md', 'utf8');
     for (const { path } of pages.filter((page) => page.path.startsWith('docs/')))
       assert.ok(readme.includes(`](${path})`), path);

@@ -12,20 +12,19 @@ import { until } from '../support/wait.ts';
 import { startWriter } from '../support/writer.ts';
 
 const run = promisify(execFile);
-/** For members that elect nobody because the machine is busy: that would be another story than the one told. */
+/** Long timeouts, so that a busy machine causes no spurious elections. */
 const patience = ['--heartbeat-interval', '300', '--election-timeout', '3000'];
-/** How a member answers as long as it knows of no leader, or what it asked of the one before got lost. */
+/** The errors of a member that has no leader, or whose request to the previous leader was lost. */
 const leaderless = ['ETCD_NO_LEADER', 'ETCD_TIMEOUT'] as const;
 /**
- * How a change of membership ends that may be asked for again. etcd's raft drops one that comes before it has noted that the
- * one before is applied, which is a moment after that was answered, and who asked for it waits in vain ("ignored since
- * pending unapplied configuration").
+ * Retryable errors of a membership change. Raft marks a change as applied shortly after responding. It drops one that
+ * arrives in between, and the caller times out ("ignored since pending unapplied configuration").
  */
 const untaken = ['ETCD_UNHEALTHY_CLUSTER', 'ETCD_TIMEOUT'] as const;
 /** What a busy machine may add to a call's deadline. */
 const slackMs = 1500;
 
-/** Tries until the call succeeds, or fails otherwise than with one of `codes`; at most 20 s. */
+/** Retries on `codes`, for at most 20 s. */
 async function retryOn<Result>(
   codes: EtcdErrorCode | readonly EtcdErrorCode[],
   call: () => Promise<Result>,
@@ -48,11 +47,11 @@ function rejectsWith(code: EtcdErrorCode, call: Promise<unknown>, message?: RegE
   });
 }
 
-/** That etcd refuses a change of membership, and does not merely drop it. */
+/** Asserts that etcd rejects a membership change, rather than dropping it. */
 const refuses = (code: EtcdErrorCode, change: () => Promise<unknown>, message?: RegExp): Promise<void> =>
   rejectsWith(code, retryOn(untaken, change), message);
 
-/** How long a call takes, in ticks of a timer: a machine that stands still, and with it every deadline, makes none. */
+/** Measures a call in timer ticks, so that a machine stall, which also delays every deadline, does not count. */
 async function elapsedMs(call: Promise<unknown>): Promise<number> {
   const tickMs = 10;
   let elapsed = 0;
@@ -67,14 +66,13 @@ async function elapsedMs(call: Promise<unknown>): Promise<number> {
   return elapsed;
 }
 
-/** The first process, which every test here has. */
 function firstOf(processes: EtcdProcesses): EtcdProcess {
   const [first] = processes.members;
   assert.ok(first);
   return first;
 }
 
-test('a cluster grows by learners, hands over leadership and shrinks, and no acknowledged write is lost', async (t) => {
+test('a cluster scales out through learners, transfers leadership and scales in, losing no acknowledged write', async (t) => {
   const processes = await startEtcdProcesses({ count: 1, arguments: patience });
   t.after(() => processes.stop());
   const clients: EtcdClient[] = [];
@@ -139,7 +137,7 @@ test('a cluster grows by learners, hands over leadership and shrinks, and no ack
   try {
     await retryOn(untaken, () => third.client.removeMember(third.id));
   } catch (error) {
-    // The leader may be gone before it has answered. What follows shows that the removal was carried out.
+    // The leader may exit before responding. The checks below show that it was removed.
     if (!isEtcdError(error, 'ETCD_UNREACHABLE')) throw error;
   }
   await until('another leader', async () => {
@@ -153,7 +151,7 @@ test('a cluster grows by learners, hands over leadership and shrinks, and no ack
   await writer.verify(processes.endpoints());
 });
 
-test('a writer goes on through the death of the leader, and what it was promised is there', async (t) => {
+test('a writer survives the loss of the leader, and its acknowledged writes are kept', async (t) => {
   const processes = await startEtcdProcesses({ count: 3, arguments: patience });
   t.after(() => processes.stop());
   const writer = startWriter({ endpoints: processes.endpoints, prefix: 'w/' });
@@ -174,7 +172,7 @@ test('a writer goes on through the death of the leader, and what it was promised
   assert.ok(writer.longestPauseMs() > 100, `an election takes longer than ${writer.longestPauseMs()} ms`);
   await writer.verify(processes.endpoints());
 
-  await t.test('and a lost or altered write, and one that is back, would be noticed', async () => {
+  await t.test('the writer detects a lost, altered or resurrected write', async () => {
     await run('etcdctl', ['del', 'w/00000004'], {
       env: { ...process.env, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: leader.endpoint },
     });
@@ -190,7 +188,7 @@ test('a writer goes on through the death of the leader, and what it was promised
   });
 });
 
-test('a member that was left behind answers with the present members once it has read linearizably', async (t) => {
+test('a lagging member returns the current membership after a linearizable read', async (t) => {
   const processes = await startEtcdProcesses({ count: 3, arguments: patience });
   t.after(() => processes.stop());
   const listed = await Promise.all(
@@ -204,7 +202,7 @@ test('a member that was left behind answers with the present members once it has
   const lagging = listed.find((one) => one !== leader);
   assert.ok(leader && lagging);
 
-  // While etcd refuses to add, the members are not connected for long enough yet.
+  // etcd rejects additions until the members have been connected long enough.
   const { member: added } = await retryOn(untaken, () =>
     leader.client.addMember(['http://127.199.1.1:2380'], { learner: true }),
   );
@@ -214,7 +212,7 @@ test('a member that was left behind answers with the present members once it has
   await retryOn(untaken, () => leader.client.removeMember(added.id));
   await rejectsWith('ETCD_TIMEOUT', lagging.client.status());
   process.kill(lagging.member.pid, 'SIGCONT');
-  // By then it may have tried to lead itself, and the others elect anew.
+  // The member may have campaigned meanwhile and caused an election.
   await retryOn(leaderless, () => lagging.client.readLinearizable());
   assert.equal(await lists(), false);
 });
@@ -222,7 +220,7 @@ test('a member that was left behind answers with the present members once it has
 describe('without quorum', () => {
   let processes: EtcdProcesses;
   let client: EtcdClient;
-  /** For what is never answered. */
+  /** For calls that never get a response. */
   let impatient: EtcdClient;
   before(async () => {
     processes = await startEtcdProcesses({ count: 3 });
@@ -253,13 +251,13 @@ describe('without quorum', () => {
     await rejectsWith('ETCD_NO_LEADER', client.readLinearizable());
   });
 
-  test('the members are what this member knows, or from 3.5 on unknown', async () => {
+  test('the member list is the local view, or unknown from 3.5 on', async () => {
     const { version } = await client.status();
     if (/^3\.[2-4]\./.test(version)) assert.equal((await client.members()).length, 3);
     else await rejectsWith('ETCD_TIMEOUT', impatient.members());
   });
 
-  test('every change is refused at once, and the member still tells its status', async () => {
+  test('every change is rejected at once, and the member still reports its status', async () => {
     const { memberId, leaderId } = await client.status();
     assert.equal(leaderId, '0');
     const changes = [
@@ -287,13 +285,13 @@ describe('without quorum', () => {
   });
 });
 
-test('a full database is an alarm of its member, which stays ready and refuses writes', async (t) => {
+test('a full database raises an alarm; the member stays ready and rejects writes', async (t) => {
   const processes = await startEtcdProcesses({ count: 1, arguments: ['--quota-backend-bytes', '100000'] });
   t.after(() => processes.stop());
   const client = connectEtcd(firstOf(processes).endpoint);
   t.after(() => client.close());
   assert.deepEqual((await client.status()).alarms, []);
-  // etcd compares with the size on disk, which follows within a tenth of a second or so.
+  // etcd checks the size on disk, which lags by about 100 ms.
   const fill = () =>
     until('the quota to be noticed', async () => {
       await client.put('fill', 'x'.repeat(50_000));
@@ -314,7 +312,7 @@ test('a full database is an alarm of its member, which stays ready and refuses w
   assert.deepEqual((await client.status()).alarms, alarms);
 });
 
-test('one that asks for users tells how it is all the same, and that it does', async (t) => {
+test('a member with authentication still reports its status, and that authentication is on', async (t) => {
   const processes = await startEtcdProcesses({ count: 1 });
   t.after(() => processes.stop());
   const { endpoint } = firstOf(processes);

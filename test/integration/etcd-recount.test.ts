@@ -10,7 +10,7 @@ import { until } from '../support/wait.ts';
 
 const quotaBytes = 4_000_000;
 
-test('members of a full etcd count what a compaction has freed once they are made to, and their alarm stays', async (t) => {
+test('members of a full etcd can be made to recount the space freed by compaction, and the alarm stays', async (t) => {
   const patience = ['--heartbeat-interval', '300', '--election-timeout', '3000'];
   const quota = ['--quota-backend-bytes', String(quotaBytes)];
   const processes = await startEtcdProcesses({ count: 3, arguments: [...patience, ...quota] });

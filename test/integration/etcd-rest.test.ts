@@ -14,7 +14,7 @@ import { sumOf } from '../support/metrics.ts';
 const kubeRequests = 6;
 const callsToEachMember = 3;
 
-test('a pass of etcd with nothing to do, and a look, ask as little as docs/concepts/reconciliation.md says', async (t) => {
+test('an idle etcd reconcile and a health poll make no more requests than docs/concepts/reconciliation.md says', async (t) => {
   const processes = await startEtcdProcesses({ count: 1 });
   t.after(() => processes.stop());
   const [endpoint = ''] = processes.endpoints();
@@ -28,7 +28,7 @@ test('a pass of etcd with nothing to do, and a look, ask as little as docs/conce
   const { namespace, name } = key;
   const memory = createMemoryKube();
   const type = resourceTypeOf(engine.resource);
-  // Of a paused cluster, everything is read and nothing is done.
+  // For a paused cluster, everything is read and nothing is written.
   memory.put(type, {
     apiVersion: `${type.group}/${type.version}`,
     kind: type.kind,

@@ -23,7 +23,7 @@ before(() => {
 });
 after(() => rmSync(dir, { recursive: true, force: true }));
 
-/** The command in the image: its files and no others, read-only, as its own user, with the account of a pod. */
+/** Runs the command in the image's read-only root, as its user, with a pod's service account. */
 function contained(command: string[], account: ServiceAccount): string[] {
   const id = String(user.id);
   return [
@@ -34,7 +34,7 @@ function contained(command: string[], account: ServiceAccount): string[] {
   ];
 }
 
-/** Everything the API is asked for is there and empty, for whoever has the token that it takes just now. */
+/** An API that returns empty results to any caller with the current token. */
 async function startEmptyApi(t: TestContext) {
   const tokens = { accepted: testToken, seen: new Set<string>() };
   const api = await startScriptedApi(({ headers }, response) => {
@@ -47,11 +47,11 @@ async function startEmptyApi(t: TestContext) {
   return { api, tokens };
 }
 
-/** What the services told of their metrics. */
+/** The metrics that the services exposed. */
 const told = new Map<string, { help: string; by: string[] }>();
 
 for (const name of [...services, 'operator']) {
-  test(`${name}: runs read-only, without rights, with the account of its pod, and stops in order`, async (t) => {
+  test(`${name}: runs read-only and unprivileged with its service account, and shuts down gracefully`, async (t) => {
     const [{ api, tokens }, nats, redis] = await Promise.all([startEmptyApi(t), startNats(), startRedis()]);
     t.after(() => Promise.all([nats.stop(), redis.stop()]));
     const account = createServiceAccount(api);
@@ -100,7 +100,7 @@ test('has the command line, for a pod whose account may read clusters', async (t
   await assert.rejects(quorate('up'), /run it in a checkout/);
 });
 
-test('has the page of the console, and not what builds it', async (t) => {
+test('has the console page, but not its build tools', async (t) => {
   const [{ api }, nats] = await Promise.all([startEmptyApi(t), startNats()]);
   t.after(() => nats.stop());
   const account = createServiceAccount(api);
@@ -121,7 +121,7 @@ test('has the page of the console, and not what builds it', async (t) => {
   assert.equal(await service.stop(), 0);
 });
 
-test('docs/reference/metrics.md has the metrics that there are', () => {
+test('docs/reference/metrics.md lists the exposed metrics', () => {
   const rows = [...told]
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([metric, { help, by }]) => {
@@ -135,7 +135,7 @@ test('docs/reference/metrics.md has the metrics that there are', () => {
   );
 });
 
-test('holds no tool to change it or to look around with, and nothing that only development needs', () => {
+test('has no tools to modify or inspect it, and no development dependencies', () => {
   const files = globSync('**/*', { cwd: root, exclude: ['app/node_modules/**'] });
   assert.deepEqual(
     files.filter((path) => /(^|\/)(sh|bash|npm|npx|apt|dpkg|curl)$|\.test\.ts$|sandbox/.test(path)),

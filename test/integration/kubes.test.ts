@@ -18,7 +18,7 @@ import { startNats, startRedis } from '../support/servers.ts';
 import { type ServiceProcess, startService } from '../support/service-process.ts';
 import { until } from '../support/wait.ts';
 
-/** Where the Secrets are; the clusters are in another. */
+/** The namespace of the Secrets; the clusters are in another. */
 const quorate = 'quorate-system';
 const namespace = 'default';
 const { secret: secretType, event: eventType } = resourceTypes;
@@ -51,9 +51,9 @@ const registration = (name: string, id: string, kubeconfig: string | undefined):
   data: kubeconfig === undefined ? {} : { kubeconfig: Buffer.from(kubeconfig).toString('base64') },
 });
 
-/** Sets the value of a cluster, which it makes where there is none, and waits until its status says that it is so. */
+/** Creates or updates a cluster with this value, and waits until the status shows it. */
 async function settles(kube: WatchableKube, name: string, value: string): Promise<number> {
-  // As long as nobody looks after the kube, it has no such kind.
+  // The CRD does not exist until Quorate manages the kube.
   await until(`${kube.id} takes ${name}`, () =>
     kube.apply(toyType, toy(namespace, name, { value })).then(
       () => true,
@@ -76,7 +76,7 @@ async function medianMs(measure: (round: number) => Promise<number>): Promise<nu
 
 const isReady = async (service: ServiceProcess) => (await service.get('/readyz'))?.status === 200;
 
-/** Waits until a service looks after these kubes and no others, and says of each whether its API answers. */
+/** Waits until a service manages exactly these kubes, and reports whether each API responds. */
 async function untilAnswers(service: ServiceProcess, wanted: Record<string, 0 | 1>): Promise<void> {
   const text = Object.entries(wanted)
     .map(([kube, value]) => `quorate_kube_answers{kube="${kube}"} ${value}`)
@@ -93,7 +93,7 @@ async function untilAnswers(service: ServiceProcess, wanted: Record<string, 0 | 
   });
 }
 
-test('three kubes: while one is frozen and one is gone, the one at home is served as ever, and both come back', async (t) => {
+test('three kubes: the local one is unaffected while one is frozen and one is down, and both recover', async (t) => {
   const log = createTestLog();
   const directory = await mkdtemp(join(tmpdir(), 'quorate-kubes-'));
   const [nats, redis, api, frozen, gone] = await Promise.all([
@@ -127,7 +127,7 @@ test('three kubes: while one is frozen and one is gone, the one at home is serve
   for (const service of services) await until('it is ready', () => isReady(service), 60_000);
   await settles(home, 'a', 'first');
 
-  // Registered while everything runs, with two that are of no use.
+  // Registered at run time, along with two unusable ones.
   await register('frozen', 'frozen', frozen.kubeconfig);
   await register('gone', 'gone', gone.kubeconfig);
   await register('empty', 'empty', undefined);
@@ -153,7 +153,7 @@ test('three kubes: while one is frozen and one is gone, the one at home is serve
   t.diagnostic(
     `from edit to status at home: ${undisturbedMs.toFixed(0)} ms, with the others away ${disturbedMs.toFixed(0)} ms`,
   );
-  // A request to the frozen one ends after ten seconds; whoever waited for it would be seen here.
+  // A request to the frozen API times out after ten seconds, so any wait for it would show here.
   assert.ok(disturbedMs < 2 * undisturbedMs + 500, `${undisturbedMs} ms became ${disturbedMs} ms`);
   for (const service of services) {
     await untilAnswers(service, { home: 1, frozen: 0, gone: 0 });
@@ -166,7 +166,7 @@ test('three kubes: while one is frozen and one is gone, the one at home is serve
 
   frozen.process.kill('SIGCONT');
   await settles(frozen.kube, 'a', 'thawed');
-  // The one that is gone comes back as another, with credentials of its own.
+  // The lost API returns with new credentials.
   const back = await startApi(t, 'gone');
   await register('gone', 'gone', back.kubeconfig);
   await settles(back.kube, 'a', 'back');

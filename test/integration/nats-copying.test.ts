@@ -15,11 +15,11 @@ import type { KeptPart } from '../../libs/reconciler/backup.ts';
 import { bound, endChild } from '../support/child.ts';
 import { until } from '../support/wait.ts';
 
-/** Copies of real servers, which a smaller cluster is filled with. */
+/** Backups of real servers, restored into a smaller cluster. */
 
 const timeout = 30_000;
 
-/** Each has an address of its own, since members are known by their ports. */
+/** Each gets its own address, since members use fixed ports. */
 async function startCluster(t: TestContext, name: string, count: number) {
   const dir = await mkdtemp(join(tmpdir(), 'quorate-nats-'));
   const network = `127.${randomInt(200, 255)}.${randomInt(1, 255)}`;
@@ -57,7 +57,7 @@ async function startCluster(t: TestContext, name: string, count: number) {
   };
 }
 
-/** A new leader places no stream before it has heard how much room the others have. The pod of a restore is tried again, too. */
+/** A new leader places no stream until it knows its peers' free space. A restore pod is retried too. */
 const untilTaken = (ask: () => Promise<unknown>) =>
   until(
     'the servers take it',
@@ -73,7 +73,7 @@ const untilTaken = (ask: () => Promise<unknown>) =>
     120_000,
   );
 
-test('streams and their consumers come into a smaller cluster, also a second time', async (t) => {
+test('streams and consumers are restored into a smaller cluster, also a second time', async (t) => {
   const [old, fresh] = await Promise.all([startCluster(t, 'old', 5), startCluster(t, 'fresh', 3)]);
   const placement = { cluster: 'old', tags: [] };
   await untilTaken(() => old.manager.streams.add({ name: 'orders', num_replicas: 5, placement }));
@@ -84,7 +84,7 @@ test('streams and their consumers come into a smaller cluster, also a second tim
   await old.manager.streams.add({ name: 'passing', storage: StorageType.Memory });
   for (const stream of ['orders', 'passing'])
     await old.manager.consumers.add(stream, { durable_name: 'billing', ack_policy: AckPolicy.Explicit });
-  // More than a server sends before it wants an answer.
+  // More than a server sends before it waits for an ack.
   const orders = Array.from({ length: 24 }, () => randomBytes(500_000));
   for (const order of orders) await old.streams.publish('orders', order);
   await old.streams.publish('passing', 'soon gone');

@@ -25,7 +25,7 @@ const namespace = 'default';
 const clusters = ['a', 'b', 'c', 'd', 'e', 'f'];
 const rounds = 30;
 
-/** Ever the same numbers after the same seed, from 0 up to 1: mulberry32. */
+/** A seeded generator for [0, 1): mulberry32. */
 function randomFrom(seed: number): () => number {
   let state = seed;
   return () => {
@@ -53,7 +53,7 @@ function saidBy(resource: KubeObject): Said {
   return { available: numberOf('Available'), blocked: numberOf('Blocked') };
 }
 
-/** The record of one pass, and which parts of the status it says something of. */
+/** A decision record, and the parts of the status that it sets. */
 function record(
   { metadata }: KubeObject,
   number: number,
@@ -101,7 +101,7 @@ function record(
     };
   }
   if (kind < 0.8) return { decision: { ...decision, ...failed('KUBE_REFUSED', false) }, says: ['blocked'] };
-  // None of these says anything: a lost task, a pass that could not read, a pass about a resource of before.
+  // None of these sets anything: a lost task, a failed read, a reconcile of an earlier resource.
   if (kind < 0.9)
     return { decision: { ...decision, plan: { ...plan, status }, ...failed('TASK_LOST', true) }, says: [] };
   if (kind < 0.95) return { decision: { ...decision, ...failed('KUBE_UNREACHABLE', true) }, says: [] };
@@ -115,7 +115,7 @@ interface World {
   observer(): ServiceProcess;
   /** How many records are not handled yet, or not acknowledged. */
   leftCount(): Promise<number>;
-  /** Sets the rules by which the API breaks, in place of those before. */
+  /** Replaces the API fault rules. */
   fault(rules: object[]): Promise<void>;
 }
 
@@ -160,7 +160,7 @@ async function createWorld(t: TestContext): Promise<World> {
   };
 }
 
-/** Slows down some of the requests about statuses, each time others. */
+/** Delays a random subset of status requests. */
 const delays = (random: () => number): object[] =>
   ['get', 'patch'].flatMap((verb) =>
     Array.from({ length: 20 }, () => ({
@@ -183,7 +183,7 @@ const create = (kube: WatchableKube, name: string): Promise<KubeObject> =>
 const isReady = (service: ServiceProcess) =>
   until('it is ready', async () => (await service.get('/readyz'))?.status === 200);
 
-test('with several observers, some killed and some frozen, a status never goes back and ends as last decided', async (t) => {
+test('with observers killed and frozen, a status never regresses and ends at the last decision', async (t) => {
   const seed = Number(process.env['SEED'] ?? Math.floor(Math.random() * 2 ** 31));
   const again = `SEED=${seed} npx node --test test/integration/observers.test.ts`;
   t.diagnostic(again);
@@ -250,7 +250,7 @@ test('with several observers, some killed and some frozen, a status never goes b
       return JSON.stringify(seen.get(uid)) === wanted;
     });
   }
-  // What was taken and not acknowledged comes again now, and must change nothing any more.
+  // Unacknowledged records are now redelivered, and must change nothing.
   await until('every record is acknowledged', async () => (await leftCount()) === 0);
   end.abort();
   await watching;
@@ -261,7 +261,7 @@ test('with several observers, some killed and some frozen, a status never goes b
   assert.deepEqual(wentBack, [], again);
 });
 
-/** The kinds of records that say everything, and only what blocks. */
+/** The record kinds that set the whole status, and only Blocked. */
 const [everything, blocked] = [0, 0.75];
 
 /** One observer and some clusters, and what a test does with them. */
@@ -289,7 +289,7 @@ async function createClusters(t: TestContext, ...names: string[]) {
       for await (const _ of bus.read({ stream: 'dead', signal: t.signal })) count++;
       return count;
     },
-    /** How many lines of the observer's log tell that records wait, and that none does any more. */
+    /** How often the observer logged that records are waiting, and that the wait is over. */
     told() {
       const count = (text: RegExp) => service.log().filter(({ msg }) => text.test(msg)).length;
       return [count(/waits for another try/), count(/are handled again/)];
@@ -297,7 +297,7 @@ async function createClusters(t: TestContext, ...names: string[]) {
   };
 }
 
-test('a status that is refused for a while follows when it may be written, and meanwhile holds up no other', async (t) => {
+test('a temporarily rejected status is written later, and blocks no other', async (t) => {
   const { decide, says, told, fault, leftCount, deadCount } = await createClusters(t, 'a', 'b', 'c', 'd');
   const status = { verb: 'patch', resource: 'etcdclusters/status' };
   const quota = 'etcdclusters "b" is forbidden: exceeded quota: few';
@@ -327,7 +327,7 @@ test('a status that is refused for a while follows when it may be written, and m
   await until('its end is told', () => told()[1] === 1);
   assert.deepEqual([told(), await deadCount()], [[1, 1], 0]);
 
-  // What the API finds wrong is put aside, and the next is written.
+  // An invalid status is set aside, and the next is written.
   await fault([{ ...status, name: 'd', status: 422, times: 1 }]);
   await decide('d', 6);
   await until('it is in DEAD', async () => (await deadCount()) === 1);
@@ -336,7 +336,7 @@ test('a status that is refused for a while follows when it may be written, and m
   assert.deepEqual(told(), [1, 1]);
 });
 
-test('when the API says when to come back, nobody asks it for anything before that', async (t) => {
+test("no request is sent before the API's Retry-After", async (t) => {
   const { decide, says, told, fault } = await createClusters(t, 'a', 'b');
   const status = { verb: 'patch', resource: 'etcdclusters/status', name: 'a' };
   await fault([{ ...status, times: 1, status: 429, retryAfterSeconds: 3 }]);

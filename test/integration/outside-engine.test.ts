@@ -43,7 +43,7 @@ const having = (engines: string, more = {}) => ({
 const quorate = async (args: string[], engines = '@acme/idler', more = {}) =>
   (await promisify(execFile)(process.execPath, [main, ...args], having(engines, more))).stdout;
 
-test('quorate up runs a cluster of it, whose passes can be replayed', async (t) => {
+test('quorate up runs a cluster of it, whose reconciles can be replayed', async (t) => {
   await writeFile(join(cwd, 'idler.yaml'), await quorate(['new', 'idler']));
   const up = spawn(
     process.execPath,
@@ -62,7 +62,7 @@ test('quorate up runs a cluster of it, whose passes can be replayed', async (t) 
   assert.match(await quorate(['replay', 'example']), /^\d+ passes replayed: \d+ equal/);
 });
 
-test('the chart loads it in every service, with the rights for its kind', async () => {
+test('the chart loads it in every service, with RBAC permissions for its kind', async () => {
   const values = parse(block('yaml'));
   const { group, plural } = values.engines[0];
   assert.equal(parse(await quorate(['crd', 'idler'])).metadata.name, `${plural}.${group}`);
@@ -107,7 +107,7 @@ test('started as the chart says, it runs clusters that take a preset and are upg
   );
   await kubectl.run('wait', '--for=condition=Established', 'crd', '--all');
 
-  // Only the places differ from a pod: that of Quorate's files, and those of the servers.
+  // Only Quorate's file paths and the server addresses differ from a pod.
   const containers = workloadsOf(objects).flatMap(({ spec }) => spec.template.spec.containers);
   const { command, env = [] } = containers.find(({ name }) => name === 'operator') ?? assert.fail();
   const places = { KUBECONFIG: stack.kubeconfigPath, NATS_URL: stack.natsUrl, REDIS_URL: stack.redisUrl };
@@ -148,7 +148,7 @@ test('started as the chart says, it runs clusters that take a preset and are upg
   assert.equal(await images(), 'busybox:1.37 busybox:1.37');
 });
 
-test('what is missing, is no engine, or would take the clusters of another is refused at the start', async () => {
+test('a missing module, a non-engine or a conflicting engine is rejected at startup', async () => {
   await install('empty', 'export const engine = {};');
   await install('twin', block('js').replace("name: 'idler'", "name: 'redis'"));
   for (const [name, said] of [

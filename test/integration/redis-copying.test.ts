@@ -11,7 +11,7 @@ import { shareOf } from '../../libs/members/backup/job.ts';
 import type { Restore } from '../support/redis.ts';
 import { isWell, openRedisStand, type RedisStand } from '../support/redis-stand.ts';
 
-/** Copies of real servers, with which others begin: as many shards or not. */
+/** Backups of real servers, restored into the same or another number of shards. */
 
 const { signal } = new AbortController();
 const kept = await mkdtemp(join(tmpdir(), 'quorate-copies-'));
@@ -27,7 +27,7 @@ const restore: Restore = async (folder, share) => {
 
 const keys = Array.from({ length: 3000 }, (_, index) => `key-${index}`);
 
-/** A client of all keys, and of each primary. */
+/** A cluster client, and one for each primary. */
 async function clientOf({ look, password }: RedisStand) {
   const nodes = await look();
   const options = password() === undefined ? {} : { password: password() ?? '' };
@@ -52,7 +52,7 @@ async function clientOf({ look, password }: RedisStand) {
 
 const library = "#!lua name=own\nredis.register_function('one', function() return 1 end)";
 
-test('each shard is copied from a replica, and clients write on', async () => {
+test('each shard is backed up from a replica while clients write', async () => {
   const stand = await openRedisStand();
   after(() => stand.servers.stop());
   stand.specify({ shards: 3, replicas: 1, password: {} });
@@ -78,7 +78,7 @@ test('each shard is copied from a replica, and clients write on', async () => {
 });
 
 for (const shards of [3, 4, 1])
-  test(`another cluster begins with it: shards: ${shards}`, async () => {
+  test(`the backup is restored into a new cluster: shards: ${shards}`, async () => {
     const stand = await openRedisStand(undefined, undefined, restore);
     after(() => stand.servers.stop());
     stand.specify({ shards, replicas: 1 });

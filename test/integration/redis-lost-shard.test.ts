@@ -7,18 +7,17 @@ import { resourceTypes } from '../../libs/kube/object.ts';
 import { acceptLossAnnotation } from '../../libs/reconciler/blocked.ts';
 import { isWell, openRedisStand } from '../support/redis-stand.ts';
 
-/** Shards of a Redis Cluster are lost for good, on real servers, and a person accepts that. */
+/** Redis Cluster shards are permanently lost, on real servers, and the user accepts the loss. */
 
 const { kube, node, servers, specify, pass, passUntil, look } = await openRedisStand();
 after(() => servers.stop());
 
 const keys = Array.from({ length: 3000 }, (_, index) => `key-${index}`);
 
-/** Thousands of slots move to new shards, each with several answers to wait for: on a busy machine, that takes minutes. */
+/** Thousands of slots migrate, each with several round trips. That takes minutes on a busy machine. */
 const movedWithinMs = 9 * 60_000;
 const timeout = 10 * 60_000;
 
-/** What a client of the whole cluster reads. */
 async function withClient<Result>(run: (client: Cluster) => Promise<Result>): Promise<Result> {
   const client = new Cluster(node.running().map(({ ip }) => ({ host: ip, port: 6379 })));
   try {
@@ -37,13 +36,13 @@ async function keysAt(ips: string[]): Promise<string[]> {
   return (await Promise.all(found)).flat();
 }
 
-test('it forms', async () => {
+test('it bootstraps', async () => {
   specify({ shards: 3, replicas: 1 });
   await passUntil(isWell);
 });
 
 for (const count of [1, 2])
-  test(`${count} of 3 shards lost: nothing is given away before a person accepts that, and then all slots are served`, {
+  test(`${count} of 3 shards lost: no slot is reassigned until the user accepts the loss, and then all are served`, {
     timeout,
   }, async () => {
     await withClient((client) => Promise.all(keys.map((each) => client.set(each, each))));

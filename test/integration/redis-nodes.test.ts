@@ -9,7 +9,7 @@ import { isWell, openRedisStand } from '../support/redis-stand.ts';
 
 /** A Redis Cluster on real servers. */
 
-/** After so many commands that move a slot, the worker is gone. */
+/** The worker dies after this many slot migration commands. */
 let commandsLeft = Number.POSITIVE_INFINITY;
 const cutOff: Connect = (ip, options) => {
   const real = connectRedis(ip, options);
@@ -54,13 +54,13 @@ const assertAllThere = () =>
     );
   });
 
-test('it forms', async () => {
+test('it bootstraps', async () => {
   specify(size);
   await passUntil(isWell);
   await withClient((client) => Promise.all(keys.map((each) => client.set(each, each))));
 });
 
-test('a move of slots that is cut off after any of its commands is gone on with', async () => {
+test('a slot migration resumes after an interruption at any command', async () => {
   const [from, to, third] = (await look()).filter(({ of }) => of === null);
   assert.ok(from && to && third);
   const slot = from.slots[0]?.[0] ?? 0;
@@ -84,7 +84,7 @@ test('it never becomes one primary with replicas', async () => {
   specify({ ...size, shards: 1 });
   const { blocked, steps } = await pass();
   assert.match(blocked?.action ?? '', /set spec.shards back to what it was/);
-  // Whatever stands beside the members is kept as it should be.
+  // The supporting objects are still reconciled.
   assert.deepEqual(
     steps.filter(({ step }) => step !== 'applyBinding'),
     [],
@@ -93,7 +93,7 @@ test('it never becomes one primary with replicas', async () => {
   await passUntil(isWell);
 });
 
-test('a changed setting is taken without a restart, and one that Redis refuses changes nothing', async () => {
+test('a changed setting is applied without a restart, and one that Redis rejects changes nothing', async () => {
   const uids = () => kube.kept(resourceTypes.pod).map(({ metadata }) => metadata.uid);
   const before = uids();
   specify({ ...size, config });
@@ -116,10 +116,10 @@ test('all nodes come back at new addresses at once, and find each other', async 
   await assertAllThere();
 });
 
-test('a fourth shard begins, and is emptied again: it goes with its replica', async () => {
+test('a fourth shard is added, then drained and removed with its replica', async () => {
   specify({ ...size, shards: 4, config });
   await passUntil(async () => {
-    // One that has just been started does not answer yet.
+    // A node that has just started does not respond yet.
     const nodes = await look().catch(() => []);
     return nodes.filter(({ of, slots }) => of === null && slots.length > 0).length === 4;
   });
@@ -130,7 +130,7 @@ test('a fourth shard begins, and is emptied again: it goes with its replica', as
   await assertAllThere();
 });
 
-test('each shard gets another replica with its data, and gives it back', async () => {
+test('each shard gains a synced replica, which is then removed', async () => {
   specify({ ...size, replicas: 2, config });
   await passUntil(isWell);
   const replicas = (await look()).filter(({ of }) => of !== null);
@@ -143,11 +143,11 @@ test('each shard gets another replica with its data, and gives it back', async (
   await assertAllThere();
 });
 
-test('a password is made, and another takes its place while clients come and go', async () => {
+test('a password is generated and rotated while clients connect', async () => {
   const entries = (name: string) =>
     entriesOf(kube.kept(resourceTypes.secret).find(({ metadata }) => metadata.name === name));
   const current = () => entries('example-password');
-  /** What a new client with this password is told. */
+  /** The response to a new client with this password. */
   const greet = async (password: string | undefined) => {
     const client = new Redis({
       host: node.running()[0]?.ip ?? '',

@@ -41,23 +41,23 @@ const isRefused = (error: unknown): boolean => /NOREPLICAS/.test(messageOf(error
 interface Written {
   /** Answered with OK. */
   answered: string[];
-  /** Confirmed by a replica, too. */
+  /** Also acknowledged by a replica. */
   confirmed: string[];
 }
 
 interface Writers {
-  /** Waits until a replica has confirmed a write to this server. */
+  /** Waits until a replica has acknowledged a write to this server. */
   confirms(name: string): Promise<unknown>;
-  /** Ends them, and answers what they were told. */
+  /** Stops the writers and returns their results. */
   stop(): Promise<Written>;
 }
 
-/** Clients write to every server that there is, whoever leads. */
+/** Clients write to every server, primary or not. */
 function startWriters(): Writers {
   const written: Written = { answered: [], confirmed: [] };
   let isOver = false;
   const writers = node.running().map(async ({ name }) => {
-    // Its pod may be another one by now.
+    // The pod may have been recreated.
     const ipOf = () => node.running().find((each) => each.name === name)?.ip ?? '';
     let ip = ipOf();
     let client = connect(ip);
@@ -73,7 +73,7 @@ function startWriters(): Writers {
         written.answered.push(key);
         if ((await client.wait(1, 300)) > 0) written.confirmed.push(key);
       } catch {
-        // A replica, or a primary that lacks copies, refuses.
+        // A replica, or a primary with too few replicas, rejects the write.
       }
       await sleep(2);
     }
@@ -84,7 +84,7 @@ function startWriters(): Writers {
     await Promise.all(writers);
     return written;
   };
-  // Where a test fails, nobody else ends them.
+  // Also stop them if a test fails.
   after(stop);
   return {
     stop,
@@ -102,7 +102,7 @@ async function missing(keys: string[]): Promise<string[]> {
   return keys.filter((_, index) => values[index] === null);
 }
 
-test('one leads, the others copy it, and any client can use it', async () => {
+test('one member is primary, the others replicate from it, and any client can use it', async () => {
   specify(size);
   await passUntil(isWell);
   const leader = await primary();
@@ -124,7 +124,7 @@ test('it never becomes a Redis Cluster', async () => {
   await passUntil(isWell);
 });
 
-test('a primary that freezes is succeeded, and wakes up as a replica: nothing confirmed is lost', async () => {
+test('a frozen primary is failed over and rejoins as a replica: no replicated write is lost', async () => {
   const before = await primary();
   assert.ok(before);
   const { confirms, stop } = startWriters();
@@ -142,7 +142,7 @@ test('a primary that freezes is succeeded, and wakes up as a replica: nothing co
   assert.deepEqual(await missing(confirmed), []);
 });
 
-test('a primary that is killed is succeeded, and not when notes of before are put back', async () => {
+test('a killed primary is failed over, but not when stale stored state is restored', async () => {
   const before = await primary();
   const notes = () => kube.kept(resourceTypeOf(redisResource))[0]?.metadata.annotations ?? {};
   const earlier = notes()[notesAnnotation] ?? '';
@@ -159,7 +159,7 @@ test('a primary that is killed is succeeded, and not when notes of before are pu
   assert.deepEqual(await missing(confirmed), []);
 });
 
-test('all are restarted for a changed setting, and the primary hands over: nothing answered is lost', async () => {
+test('a changed setting restarts all members, with a switchover: no acknowledged write is lost', async () => {
   const before = await primary();
   const { stop } = startWriters();
   specify({ ...size, config: { 'tcp-backlog': 128 } });
@@ -170,7 +170,7 @@ test('all are restarted for a changed setting, and the primary hands over: nothi
   assert.deepEqual(await missing(answered), []);
 });
 
-test('with a single replica, writes go on while that is away, and it does not take over before it has all data', async () => {
+test('writes continue while the only replica is down, and it is not promoted until it has caught up', async () => {
   const config = { 'tcp-backlog': 128 };
   specify({ ...size, replicas: 1, config });
   await passUntil(isWell);
@@ -189,7 +189,7 @@ test('with a single replica, writes go on while that is away, and it does not ta
   await until('it copies again', async () => (await client.wait(1, 1000)) === 1);
 });
 
-test('while Quorate is away, writes go on when the only replica was started again', async () => {
+test('while Quorate is down, writes resume after the only replica restarts', async () => {
   const leader = await primary();
   const replica = (await look()).find(({ of }) => of !== null);
   assert.ok(leader && replica);
@@ -210,7 +210,7 @@ test('while Quorate is away, writes go on when the only replica was started agai
   await until('it copies again', async () => (await client.wait(1, 1000)) === 1);
 });
 
-test('a replica that may lack writes leads only when a person says so', async () => {
+test('a replica that may lack writes is promoted only on request', async () => {
   const leader = await primary();
   const replica = (await look()).find(({ of }) => of !== null);
   assert.ok(leader && replica);

@@ -12,7 +12,7 @@ import { modeOf, onlyTls } from '../../libs/members/tls/modes.ts';
 import { isWell, openRedisStand } from '../support/redis-stand.ts';
 import { until } from '../support/wait.ts';
 
-/** A Redis Cluster on real servers, which turns to TLS and back. */
+/** Enables and disables TLS on a real Redis Cluster. */
 
 const { kube, node, servers, specify, passUntil } = await openRedisStand();
 after(() => servers.stop());
@@ -30,12 +30,12 @@ const areAll = (mode: number) => modes().length === 3 && modes().every((each) =>
 const secret = (name: string) =>
   entriesOf(kube.kept(resourceTypes.secret).find(({ metadata }) => metadata.name === name));
 
-/** Whether applications are told to come with TLS. */
+/** Whether the binding tells applications to use TLS. */
 const isTold = () => /^rediss:/.test(secret('example-app')['uri'] ?? '');
 
 type Slots = [first: number, last: number, owner: [host: string | null, port: number]][];
 
-/** Where this member sends clients that come so, for any slot: all the hosts, and all the ports. Of one that takes none, nothing. */
+/** All hosts and ports to which this member redirects such clients. Nothing if it does not accept them. */
 async function sentTo(
   name: string,
   ip: string,
@@ -67,13 +67,13 @@ async function sentTo(
 const allSentTo = (isSecure: boolean) =>
   Promise.all(node.running().map(({ name, ip }) => sentTo(name, ip, isSecure)));
 
-/** Whether each member sends clients that come so to all others, and to the ports that are for them. */
+/** Whether each member redirects such clients to all other members, on the right ports. */
 const isServing = async (isSecure: boolean) =>
   (await allSentTo(isSecure)).every(
     ({ ports }) => ports.length === 3 && ports.every((port) => port === portFor(isSecure)),
   );
 
-/** Until this is so. Meanwhile clients are sent to addresses, or to names that every DNS server of Kubernetes has. */
+/** Reconciles until the predicate holds. Meanwhile redirects must use IPs, or names that any cluster DNS resolves. */
 const turnUntil = (isSo: () => boolean | Promise<boolean>) =>
   passUntil(async () => {
     const found = (await Promise.all([allSentTo(false), allSentTo(true)])).flat();
@@ -84,15 +84,15 @@ const turnUntil = (isSo: () => boolean | Promise<boolean>) =>
     return isSo();
   });
 
-/** Members hear of each other within seconds, and nobody tells them anything meanwhile. */
+/** Gossip converges within seconds, with no reconcile meanwhile. */
 const hears = (what: string, isSo: () => Promise<boolean>) => until(what, isSo, 20_000);
 
-/** Applications have had time to read how they are to connect. */
+/** Skips the client grace period. */
 function passTime(): void {
   for (let count = 0; count < 250; count++) node.tick();
 }
 
-test('clients are sent where they find somebody, while members turn to TLS', async () => {
+test('redirects stay reachable while TLS is enabled', async () => {
   specify(size);
   await passUntil(isWell);
   specify({ ...size, tls: {} });
@@ -106,7 +106,7 @@ test('clients are sent where they find somebody, while members turn to TLS', asy
   await hears('all take clients with TLS', () => isServing(true));
 });
 
-test('so they are while members turn back', async () => {
+test('redirects stay reachable while TLS is disabled', async () => {
   specify(size);
   await turnUntil(() => !isTold() && node.running().length === 3);
   await hears(

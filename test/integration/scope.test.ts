@@ -17,16 +17,16 @@ import { startNats, startRedis } from '../support/servers.ts';
 import { startService } from '../support/service-process.ts';
 import { until } from '../support/wait.ts';
 
-/** Two operators in one Kubernetes cluster, as the coreos etcd-operator could run: each looks after its own. */
+/** Two operators in one Kubernetes cluster, as with the coreos etcd-operator. Each manages its own clusters. */
 
 const annotations = { 'etcd.database.coreos.com/scope': 'clusterwide' };
-/** However busy the machine is. */
+/** Enough for a busy machine. */
 const limitMs = 60_000;
 
 interface World {
   kube: WatchableKube;
   bus: Bus;
-  /** Starts the three services, whose records are told by the id of their kube. */
+  /** Starts the three services. The kube id identifies their records. */
   operate(id: string, environment: Record<string, string>): Promise<void>;
 }
 
@@ -54,7 +54,7 @@ async function createWorld(t: TestContext): Promise<World> {
     kube,
     bus,
     async operate(id, environment) {
-      // One after the other: many processes that start at once keep a busy machine from all of them.
+      // One at a time, because simultaneous starts overload a busy machine.
       for (const name of ['watcher', 'worker', 'observer']) {
         const service = startService(t, [process.execPath, `services/${name}/main.ts`], {
           PATH: process.env['PATH'],
@@ -78,7 +78,7 @@ const cluster = (namespace: string, name: string, metadata: Partial<KubeObject['
   spec: { size: 3 },
 });
 
-/** For each cluster, the kubes by whose records something was done to it, or would be said in its status. */
+/** For each cluster, the kubes whose records changed it or would set its status. */
 async function actors(bus: Bus): Promise<Record<string, string>> {
   const found = new Map<string, Set<string>>();
   for await (const { payload } of bus.read({
@@ -145,7 +145,7 @@ test('one operator for two namespaces, one for what is annotated: each touches o
   assert.equal(await statusOf('two', 'nobodys'), undefined);
   assert.equal(await objectsOf('two', 'nobodys'), 0);
 
-  // The annotation hands a cluster over, as it is, in either direction.
+  // The annotation moves a cluster between operators unchanged, in either direction.
   await kube.patch(etcdResourceType, 'one', 'plain', { metadata: { annotations } });
   await until(
     'the other one goes on',

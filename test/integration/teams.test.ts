@@ -5,7 +5,7 @@ import { presets } from './teams/presets.ts';
 import { usage } from './teams/usage.ts';
 import { waves } from './teams/waves.ts';
 
-/** What a platform for many teams needs, told in chapters of the same thirty small clusters. */
+/** Multi-team features, tested in phases on the same thirty small clusters. */
 
 const fleet = await openFleet();
 presets(fleet);

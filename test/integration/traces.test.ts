@@ -27,7 +27,7 @@ const canary = 'a secret that nobody may see';
 interface World {
   bus: Bus;
   start(service: string, environment: Record<string, string>): Promise<ServiceProcess>;
-  /** Waits until the worker has looked for clusters by itself: one that it found so would have a pass of no event. */
+  /** Waits for the worker's resync. A cluster found by it would get a reconcile without an event. */
   resynced(): Promise<void>;
   apply(name: string): Promise<void>;
 }
@@ -38,7 +38,7 @@ async function createWorld(t: TestContext): Promise<World> {
   const directory = await mkdtemp(join(tmpdir(), 'quorate-traces-'));
   const [nats, redis, api] = await Promise.all([startNats(), startRedis(), startSandboxApi(directory, log)]);
   const bus = await connectBus({ url: nats.url, name: 'test', log, signal: t.signal });
-  // Before the services: a resync that fails at first for want of the kind comes again, and may be before the event.
+  // Before the services start: a resync that fails for lack of the CRD is retried, and could precede the event.
   const kube = connectKube({ id: 'test', kubeconfigPath: api.kubeconfigPath });
   await installCrds(kube, [crdOf(etcdResource)], { log, signal: t.signal });
   await kube.close();
@@ -81,7 +81,7 @@ async function createWorld(t: TestContext): Promise<World> {
       await until('kubectl applies it', () => {
         const { promise, resolve } = Promise.withResolvers<boolean>();
         const program = process.env['KUBECTL'] ?? 'kubectl';
-        // The definition of the kind may not be served yet.
+        // The CRD may not be served yet.
         const child = execFile(program, args, { timeout: 20_000 }, (error) => resolve(error === null));
         child.stdin?.end(JSON.stringify(manifest));
         return promise;
@@ -102,7 +102,7 @@ async function decisions(bus: Bus): Promise<Decision[]> {
   return records;
 }
 
-/** The trace of an object's first event, when all that must be in it is there. */
+/** The trace of an object's first event, once it has all wanted spans. */
 async function traceOf(collector: Collector, object: string, wanted: string[]): Promise<CollectedSpan[]> {
   return until(
     `the trace of ${object} is there`,
@@ -183,7 +183,7 @@ test('one kubectl apply is one trace, through the three services to the status',
 
   assert.equal(collector.headers()['authorization'], 'of the test');
   assert.ok(!collector.text().includes(canary));
-  // What is left is sent at the end.
+  // Remaining spans are flushed on shutdown.
   const before = collector.spans().length;
   await world.apply('another');
   const isDispatched = async () =>
@@ -200,14 +200,14 @@ test('one kubectl apply is one trace, through the three services to the status',
   );
 });
 
-test('a collector that is away is told of once, keeps nobody waiting, and gets what comes when it is back', async (t) => {
+test('a collector outage is logged once and blocks nothing, and export resumes afterwards', async (t) => {
   const world = await createWorld(t);
-  // An address of its own, which nobody else takes meanwhile.
+  // A random address, so that nothing else binds it meanwhile.
   const host = `127.${randomInt(200, 255)}.${randomInt(1, 255)}.${randomInt(1, 255)}`;
   const port = 4318;
   const watcher = await world.start('watcher', {
     OTEL_EXPORTER_OTLP_ENDPOINT: `http://${host}:${port}`,
-    // Short, as it is tried again and again in that time; long enough for a collector on a busy machine.
+    // Short, because the exporter retries for this long, but enough for a busy machine.
     OTEL_EXPORTER_OTLP_TIMEOUT: '3000',
   });
   const told = (part: string) => watcher.log().filter(({ msg }) => msg.startsWith(part)).length;

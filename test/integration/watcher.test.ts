@@ -64,7 +64,7 @@ interface World {
   kube: WatchableKube;
   kubeconfigPath: string;
   nats: TestServer;
-  /** A connection of the test's own, to look at what is stored. */
+  /** The test's own connection, to inspect the streams. */
   bus: Bus;
   /** What all watchers of this test have logged. */
   log: ReturnType<typeof createTestLog>;
@@ -151,7 +151,7 @@ async function last(bus: Bus, type: ResourceType, name: string): Promise<string 
   return event && `${event.type.split('.').at(-1)} ${event.data.metadata.resourceVersion}`;
 }
 
-/** Empties the stream behind the back of everybody, in NATS' own protocol. */
+/** Purges the stream directly, through the NATS protocol. */
 async function purgeEvents(port: number): Promise<void> {
   const socket = connect(port, '127.0.0.1');
   socket.end('CONNECT {"verbose":false}\r\nPUB $JS.API.STREAM.PURGE.EVENTS 0\r\n\r\nPING\r\n');
@@ -168,7 +168,7 @@ const isDeleted = (bus: Bus, type: ResourceType, name: string) =>
   until(`${name} is deleted`, async () => (await last(bus, type, name))?.startsWith('deleted') ?? false);
 
 describe('the watcher', { concurrency: 2 }, () => {
-  test('installs the CRD and publishes what happens to custom resources and to what is ours', async (context) => {
+  test('installs the CRD and publishes changes of custom resources and managed objects', async (context) => {
     const { kube, bus, watch } = await createWorld(context);
     watch();
     await until('the CRD is installed', async () => {
@@ -200,7 +200,7 @@ describe('the watcher', { concurrency: 2 }, () => {
     assert.ok(!traces.includes(undefined));
   });
 
-  test('what changed, came or vanished while no watcher ran is published by the next one', async (context) => {
+  test('changes made while no watcher ran are published by the next one', async (context) => {
     const { kube, bus, watch } = await createWorld(context);
     const [same, changes, vanishes] = await Promise.all(
       ['same', 'changes', 'vanishes'].map((name) => kube.create(resourceTypes.service, service(name))),
@@ -234,7 +234,7 @@ describe('the watcher', { concurrency: 2 }, () => {
         },
       });
     await isTold(bus, resourceTypes.service, first, 'added');
-    // One that has yet to list would see what was created and changed meanwhile as one change, under an id of its own.
+    // A watcher that has not listed yet would see a create and an update as one change, with its own id.
     const latest = await until('both follow what happens', async () => {
       const change = { metadata: { annotations: { now: JSON.stringify(told) } } };
       const changed = await kube.patch(resourceTypes.service, namespace, 'first', change);
@@ -256,7 +256,7 @@ describe('the watcher', { concurrency: 2 }, () => {
     assert.equal(ids.length, 1 + 2 * names.length);
   });
 
-  test('what somebody removed from the stream is published again', async (context) => {
+  test('events removed from the stream are republished', async (context) => {
     const { kube, bus, nats, watch } = await createWorld(context);
     const kept = await kube.create(resourceTypes.service, service('kept'));
     watch({ compareMs: 400 });
@@ -269,7 +269,7 @@ describe('the watcher', { concurrency: 2 }, () => {
     }
   });
 
-  test('what happens while NATS is away is published when it is back', async (context) => {
+  test('changes during a NATS outage are published afterwards', async (context) => {
     const { kube, bus, nats, watch } = await createWorld(context);
     const object = await kube.create(resourceTypes.service, service('object'));
     watch();
@@ -296,7 +296,7 @@ describe('the watcher', { concurrency: 2 }, () => {
     );
   });
 
-  test('what cannot be an event goes to DEAD, and the rest goes on', async (context) => {
+  test('an unpublishable event goes to DEAD, and the rest continue', async (context) => {
     const { kube, bus, watch } = await createWorld(context);
     const { [labels.cluster]: _cluster, ...incomplete } = ours;
     watch();
@@ -352,7 +352,7 @@ describe('the watcher', { concurrency: 2 }, () => {
     assert.notDeepEqual(before?.['data'], after?.['data']);
   });
 
-  test('as a process: starts from its environment and stops in order', async (context) => {
+  test('as a process: starts from its environment and shuts down gracefully', async (context) => {
     const { bus, kubeconfigPath, nats } = await createWorld(context);
     const environment = { ...process.env, KUBECONFIG: kubeconfigPath, NATS_URL: nats.url };
     const watcher = spawn(process.execPath, ['services/watcher/main.ts'], { env: environment });

@@ -11,14 +11,14 @@ import { type ServiceProcess, startService } from '../support/service-process.ts
 import { until } from '../support/wait.ts';
 
 /**
- * The worker as Kubernetes sees it: what it answers to probes, and how it ends. The API knows one cluster, which
- * can hold up a pass for as long as a test wants.
+ * The worker as Kubernetes sees it: probes and shutdown. The API has one cluster, and can stall its reconcile for as
+ * long as a test wants.
  */
 interface World {
   worker: ServiceProcess;
   nats: TestServer;
   redis: TestServer;
-  /** The request of a pass that waits for its answer. */
+  /** The stalled request of a reconcile. */
   held(): ServerResponse | undefined;
 }
 
@@ -70,7 +70,7 @@ test('before NATS is there, it is alive and starting', async (t) => {
   assert.equal(await worker.stop(), 0);
 });
 
-test('asked to stop, it is no longer ready, finishes its pass, sends the record and ends well', async (t) => {
+test('on shutdown it turns unready, finishes its reconcile, sends the record and exits cleanly', async (t) => {
   const { worker, nats, held } = await createWorld(t);
   await until('it is ready', () => isReady(worker));
   const pass = await until('a pass has begun', held);
@@ -90,7 +90,7 @@ test('asked to stop, it is no longer ready, finishes its pass, sends the record 
   assert.equal(JSON.parse(records[0] ?? '').error, undefined);
 });
 
-test('an API that does not answer a pass keeps the worker no longer than a pod has to end', async (t) => {
+test("an unresponsive API does not delay shutdown beyond the pod's grace period", async (t) => {
   const { worker, held } = await createWorld(t);
   await until('a pass has begun', held);
   const beganMs = performance.now();
@@ -98,7 +98,7 @@ test('an API that does not answer a pass keeps the worker no longer than a pod h
   assert.ok(performance.now() - beganMs < 30_000);
 });
 
-test('counts passes and events, and tells what it is', async (t) => {
+test('counts reconciles and events, and identifies itself', async (t) => {
   const { worker, nats, held } = await createWorld(t);
   const signal = AbortSignal.timeout(20_000);
   const bus = await connectBus({ url: nats.url, name: 'test', log: createTestLog(), signal });

@@ -9,7 +9,7 @@ import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programVariables } from '../../services/cli/toolchain/programs.ts';
 import { until } from '../support/wait.ts';
 
-/** A newcomer reads docs/development/write-an-engine.md in a fresh copy of the project, and does all it says, word by word. */
+/** Follows docs/development/write-an-engine.md literally, in a fresh copy of the project. */
 
 const page = await readFile('docs/development/write-an-engine.md', 'utf8');
 const folder = await mkdtemp(join(tmpdir(), 'quorate-newcomer-'));
@@ -23,16 +23,16 @@ env['PATH'] = [resolve('node_modules/.bin'), dirname(programs.kubectl ?? ''), en
 
 interface Line {
   process: ChildProcess;
-  /** All that it has printed by now. */
+  /** The output so far. */
   printed: () => string;
-  /** Its exit code, once it and all that it has started have ended. */
+  /** The exit code, once the process and its children have exited. */
   ended: Promise<number | null>;
 }
 
 const untilCtrlC: Line[] = [];
 after(async () => {
   for (const { process, ended } of untilCtrlC) {
-    // As from the keyboard: to all that the line has started, and not to npx alone.
+    // Like Ctrl-C: signal the whole process group, not just npx.
     if (process.exitCode === null) kill(-(process.pid ?? 0), 'SIGINT');
     await ended;
   }
@@ -47,7 +47,7 @@ function shell(line: string): Line {
   return { process, printed: () => text, ended: new Promise((end) => process.once('close', end)) };
 }
 
-/** All packages are there as after `npm ci`, and `npx quorate` is the one of the copy. */
+/** Links the packages as after `npm ci`, so that `npx quorate` runs the copy. */
 async function linkPackages(): Promise<void> {
   const commands = 'node_modules/.bin';
   await mkdir(join(folder, commands), { recursive: true });
@@ -57,7 +57,7 @@ async function linkPackages(): Promise<void> {
   await symlink('../../services/cli/main.ts', join(folder, commands, 'quorate'));
 }
 
-/** Follows a line to its end; one that goes on until Ctrl-C, to what it says of the second terminal. */
+/** Runs a line until it exits. A line that runs until Ctrl-C is awaited until it mentions the second terminal. */
 async function follow(line: string): Promise<void> {
   const running = shell(line);
   const { process, printed, ended } = running;
@@ -70,8 +70,8 @@ async function follow(line: string): Promise<void> {
   } else assert.equal(await ended, 0, `${line}\n${printed()}`);
 }
 
-// All that a person would do in half an hour takes minutes where much else runs.
-test('whoever follows the page has a database of their own running, as written', {
+// The half-hour tutorial takes minutes on a busy machine.
+test('following the page as written yields a running database', {
   timeout: 600_000,
 }, async () => {
   for (const name of ['libs', 'services', 'deploy', 'test', 'package.json', 'tsconfig.json'])

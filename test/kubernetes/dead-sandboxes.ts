@@ -4,13 +4,13 @@ import { Client, credentials } from '@grpc/grpc-js';
 import { loadSync, type ServiceDefinition } from '@grpc/proto-loader';
 
 /**
- * `dead-sandboxes.ts SOCKET`: removes the dead sandboxes that a kubelet of Kubernetes 1.20 keeps, until containerd, whose socket
- * that is, has been gone for half a minute.
+ * `dead-sandboxes.ts SOCKET`: removes the dead pod sandboxes that a Kubernetes 1.20 kubelet keeps. Exits once the
+ * containerd at SOCKET has been gone for 30 s.
  *
- * That kubelet lets go of a deleted pod only when its sandbox is removed. It loses a race with itself over that, mostly on a busy
- * machine, and then its garbage collector does it, once a minute: a member that gets a new pod is away for so long. This
- * does the same every second, by the collector's rule (`evictSandboxes` in kuberuntime_gc.go): the sandbox is not ready, and no
- * container is left in it. Kubernetes 1.22 and later do not wait for it.
+ * That kubelet releases a deleted pod only when its sandbox is removed. An internal race, mostly on busy machines,
+ * leaves that to its garbage collector, which runs once a minute, and the member is down for that long. This applies
+ * the collector's rule every second (`evictSandboxes` in kuberuntime_gc.go): the sandbox is not ready and has no
+ * containers. Kubernetes 1.22 and later do not wait for the removal.
  */
 
 const proto = loadSync(join(import.meta.dirname, 'runtime.proto'), { defaults: true, enums: String });

@@ -19,7 +19,7 @@ const run = async (cwd: string, env: NodeJS.ProcessEnv, ...[program = '', ...arg
 
 const install = ['npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
 
-/** Without the checkout's programs, and without what npm tells its scripts. */
+/** Without the checkout's programs and npm's script variables. */
 const plain = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_TEST_|NODE_COMPILE_|KUBECONFIG$)/.test(name)),
 );

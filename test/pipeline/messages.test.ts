@@ -17,9 +17,9 @@ import { openStand } from './open-stand.ts';
 import type { Stand } from './stand.ts';
 import { clusterCount, createStorm } from './storm.ts';
 
-/** What is on its way from one part of Quorate to another gets lost, comes late, twice or out of order, or is nonsense. */
+/** Messages between Quorate's services are lost, delayed, duplicated, reordered or malformed. */
 
-/** The way of the first worker to NATS. */
+/** The first worker's link to NATS. */
 let link: Link | undefined;
 const openLink = ({ natsUrl }: Stand, port?: number) => {
   const { hostname, port: natsPort } = new URL(natsUrl);
@@ -37,7 +37,7 @@ after(async () => {
 
 const workers = ['worker-1', 'worker-2'];
 
-test('NATS loses events that nobody has taken yet', async () => {
+test('NATS loses unconsumed events', async () => {
   for (const name of workers) await stand.process(name).stop();
   const connection = await connect({ servers: stand.natsUrl });
   const { streams } = await jetstreamManager(connection);
@@ -52,7 +52,7 @@ test('NATS loses events that nobody has taken yet', async () => {
   await storm.settled();
 });
 
-test('Redis loses tasks that wait', async () => {
+test('Redis loses waiting tasks', async () => {
   await until('tasks wait', async () => {
     await storm.changeAll();
     return (await stand.tasks.counts()).waiting > 0;
@@ -61,7 +61,7 @@ test('Redis loses tasks that wait', async () => {
   await storm.settled();
 });
 
-test('watches of the API end, also for good, and tell what happens twice or out of order', () =>
+test('API watches end, expire, and deliver events twice or out of order', () =>
   storm.around(async () => {
     const watches = { verb: 'watch', allNamespaces: true };
     const gone = { endWatch: true, status: 410, times: 4 };
@@ -77,7 +77,7 @@ test('watches of the API end, also for good, and tell what happens twice or out 
     await stand.setApiFaults([]);
   }));
 
-test('a record comes late, after that of a later pass: the status is of the later one', async () => {
+test('a record arrives after that of a later reconcile: the status reflects the later one', async () => {
   const name = 'overtaken';
   const key = `toy/default/${name}`;
   const ask = (value: string) => stand.kube.apply(toyType, toy('default', name, { value }));
@@ -95,7 +95,7 @@ test('a record comes late, after that of a later pass: the status is of the late
   const observer = stand.process('observer');
   await ask('before');
   await tells('before');
-  // Nobody reads a record before all of them are there.
+  // No record is read until all are stored.
   observer.kill('SIGSTOP');
   await second.stop();
   await link?.close();
@@ -114,7 +114,7 @@ test('a record comes late, after that of a later pass: the status is of the late
   await recorded('the later pass', ({ plan }) => plan?.status?.['value'] === 'after');
   link = await openLink(stand, link?.port);
   first.kill('SIGCONT');
-  // It says what the status says already, so that no write of it would lead to another pass.
+  // The record matches the current status, so writing it would trigger no further reconcile.
   await recorded('the late pass', ({ wokenBy }) => wokenBy.includes('late'));
   observer.kill('SIGCONT');
   await tells('after');
@@ -133,7 +133,7 @@ async function stored(stream: StreamName, filter?: string): Promise<ReadMessage[
   }
 }
 
-test('NATS holds messages that nobody can read: they go to DEAD with the reason, and everything else goes on', async () => {
+test('unreadable messages in NATS go to DEAD with the reason, and everything else continues', async () => {
   const event = 'quorate.events.local.toy.default.cluster-1.configmaps.cluster-1';
   const decision = 'quorate.decisions.local.toy.default.cluster-1';
   const poison: [subject: string, payload: string, reason: string][] = [

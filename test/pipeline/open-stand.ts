@@ -8,20 +8,19 @@ import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 import { programsNeeded } from '../../services/cli/toolchain/programs.ts';
 import { type Stand, startStand } from './stand.ts';
 
-/** Little, so that a test can give NATS no more room than that: what it keeps for our streams is 96 MiB. */
+/** Small, so that a test can fill NATS: it reserves 96 MiB for our streams. */
 const retention = { QUORATE_EVENTS_MIB: '16', QUORATE_DECISIONS_MIB: '16' };
 
 const settings = {
-  // Short, so that no test waits long for what a dead worker had.
+  // Short, so that a dead worker's locks expire quickly.
   QUORATE_LOCK_MS: '1500',
-  // Few, so that tasks wait where many clusters change.
+  // Low, so that tasks queue up when many clusters change.
   QUORATE_CONCURRENCY: '4',
 };
 
 /**
- * A stand with two workers for the tests of one file. It ends after the last of them, and fails where a process has ended
- * otherwise than by the signal of a test, which none ever should. Logs are kept where a test fails. The first worker may
- * have settings of its own.
+ * A stand with two workers for one test file. It stops after the last test, and fails if a process exited without a
+ * signal from a test. Logs are kept on failure. The first worker may have its own settings.
  */
 export async function openStand(
   settingsOfFirst?: (stand: Stand) => Promise<Record<string, string>>,
@@ -32,7 +31,7 @@ export async function openStand(
   const stand = await startStand({ dir, programs, settings: retention, report: (line) => ended.push(line) });
   let hasFailed = false;
   afterEach((context) => {
-    // Its type does not tell of it yet.
+    // Not in the type definitions yet.
     hasFailed ||= !(context as unknown as { passed: boolean }).passed;
   });
   after(async () => {

@@ -13,8 +13,8 @@ import { openStand } from './open-stand.ts';
 import { createStorm } from './storm.ts';
 
 /**
- * The servers that Quorate needs are late, or away, while clusters change all the time. What is asked for meanwhile is done
- * afterwards. The processes stay up, and each says the outage in one line at its start and one at its end.
+ * Quorate's servers start late or go down while clusters keep changing. The changes are applied afterwards. The
+ * services stay up, and each logs one line at the start of the outage and one at its end.
  */
 
 const stand = await openStand();
@@ -40,8 +40,8 @@ function assertFew(name: string, lines: ServiceLine[]): void {
 }
 
 /**
- * Lets an outage begin in the middle of a storm, and end once all have noticed. `noticed` names the services that say so,
- * by how their log calls the server.
+ * Starts an outage during a storm, and ends it once the services have noticed. `noticed` lists those services by the
+ * server's name in their logs.
  */
 async function survive(
   noticed: Record<string, string[]>,
@@ -62,7 +62,7 @@ async function survive(
   await storm.around(async () => {
     const end = await begin();
     await tellAll('not reachable');
-    // To ask a frozen API whether it answers would take as long as it may.
+    // Probing a frozen API would take the full timeout.
     for (const { name, server } of expected.filter((each) => each.server !== 'Kubernetes API')) {
       assert.equal(await stand.statusAt(name, '/livez'), 200, `${name} lives without ${server}`);
       assert.equal(await stand.statusAt(name, '/readyz'), 503, `${name} is not ready without ${server}`);
@@ -78,7 +78,7 @@ async function survive(
   for (const name of services) assertFew(name, await logs(name));
 }
 
-/** Takes servers away as a crash does, and brings them back when something was asked for meanwhile. */
+/** Crashes the servers, and restarts them after some changes were requested. */
 const without = (names: string[], store: 'kept' | 'lost') => async () => {
   for (const name of names) await stand.crash(name);
   await storm.changes(10);
@@ -89,7 +89,7 @@ const without = (names: string[], store: 'kept' | 'lost') => async () => {
   };
 };
 
-test('services that start before their servers wait without ending or filling the log, and then work', async () => {
+test('services that start before their servers wait without exiting or flooding the log, and then work', async () => {
   for (const name of [...services, ...servers]) await stand.process(name).stop();
   sandbox.kill('SIGSTOP');
   const logs = await logsFromNow();
@@ -104,25 +104,25 @@ test('services that start before their servers wait without ending or filling th
   for (const name of services) assertFew(name, await logs(name));
 });
 
-test('NATS is away, and comes back with its store', () =>
+test('NATS is down, and returns with its store', () =>
   survive({ NATS: services }, without(['nats-server'], 'kept')));
 
-test('Redis is away, and comes back empty', () =>
+test('Redis is down, and returns empty', () =>
   survive({ Redis: workers }, without(['redis-server'], 'kept')));
 
-test('NATS and Redis are away at once, and both come back empty', () =>
+test('NATS and Redis are down at once, and both return empty', () =>
   survive({ NATS: services, Redis: workers }, without(servers, 'lost')));
 
 test('the Kubernetes API is frozen for a while', () =>
   survive({ 'Kubernetes API': ['watcher'] }, async () => {
-    // A watch that falls silent is given up after a minute. One that cannot be renewed is noticed sooner.
+    // A silent watch times out after a minute. One that cannot be renewed is noticed sooner.
     await stand.setApiFaults([{ verb: 'watch', allNamespaces: true, endWatch: true, delayMs: 60_000 }]);
     await stand.setApiFaults([]);
     sandbox.kill('SIGSTOP');
     return async () => sandbox.kill('SIGCONT');
   }));
 
-/** Gives NATS hardly more room than it keeps for our streams, and returns how somebody else takes all of it. */
+/** Limits NATS to barely more than our streams reserve. Returns a function that fills it from another client. */
 async function withLittleRoom(context: TestContext): Promise<() => Promise<() => Promise<void>>> {
   const configPath = join(stand.dir, 'little-room.conf');
   await writeFile(configPath, 'jetstream { max_file_store: 100MB }');
@@ -148,7 +148,7 @@ async function withLittleRoom(context: TestContext): Promise<() => Promise<() =>
   };
 }
 
-test('NATS is full: clusters are looked after by the clock, and all that was not told is told when there is room', async (t) => {
+test('NATS is full: clusters are reconciled periodically, and the backlog is published once there is space', async (t) => {
   const [name, namespace] = ['tended', 'default'];
   const spec = { value: 'right', memberUrl: `${stand.membersUrl}/${name}`, lookAgainMs: 500 };
   const holds = (value: string) =>

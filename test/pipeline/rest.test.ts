@@ -11,8 +11,8 @@ import { toy, toyType } from './engine/resource.ts';
 import { openStand } from './open-stand.ts';
 
 /**
- * Clusters at rest: their members are looked at, here twice a second, which costs no request to the Kubernetes API, and what
- * only they can tell leads to a pass.
+ * Idle clusters. Members are polled, here twice a second, without any Kubernetes API request. A change in a member
+ * triggers a reconcile.
  */
 
 const namespace = 'default';
@@ -20,7 +20,7 @@ const names = Array.from({ length: 20 }, (_, index) => `quiet-${index}`);
 const [one = '', other = ''] = names;
 const stand = await openStand();
 
-/** Waits until each member was asked so many more times. */
+/** Waits until each member was polled this many more times. */
 async function asked(times: number): Promise<void> {
   const before = await stand.askedCounts();
   await until(`each member is asked ${times} more times`, async () => {
@@ -29,14 +29,14 @@ async function asked(times: number): Promise<void> {
   });
 }
 
-/** How many passes there were, and how many requests to the API but for watches. */
+/** The number of reconciles, and of API requests other than watches. */
 async function costs(): Promise<{ passes: number; requests: number }> {
   const text = await stand.apiMetrics();
   const requests = sumOf(text, 'apiserver_request_total', (labels) => !labels.includes('verb="WATCH"'));
   return { passes: await stand.passCount(), requests };
 }
 
-/** Waits until every member is asked three times in a row, and there is neither a pass nor a request meanwhile. */
+/** Waits until every member is polled three times in a row without a reconcile or an API request. */
 async function rest(): Promise<{ passes: number; requests: number }> {
   return until('the clusters rest', async () => {
     const before = await costs();
@@ -51,7 +51,6 @@ interface Status {
   conditions?: { reason: string }[];
 }
 
-/** Waits until the status of a cluster says so. */
 const says = (name: string, wanted: (status: Status) => boolean) =>
   until(`${name} says what its member does`, async () => {
     const cluster = await stand.kube.get(toyType, namespace, name);
@@ -66,11 +65,11 @@ before(async () => {
   for (const name of names) await says(name, ({ member }) => member === 'well');
 });
 
-test('clusters at rest are looked at, and neither get a pass nor cost a request to the Kubernetes API', async () => {
+test('idle clusters are polled, without reconciles or Kubernetes API requests', async () => {
   await rest();
 });
 
-test('an event that changes nothing costs the requests of its passes, and none of the observer', async () => {
+test('a no-op event costs only the requests of its reconciles, and none by the observer', async () => {
   const before = await rest();
   await stand.tasks.wake(`toy/${namespace}/${one}`, { eventId: 'for nothing' });
   await until('it has a pass', async () => (await costs()).passes > before.passes);
@@ -79,13 +78,13 @@ test('an event that changes nothing costs the requests of its passes, and none o
   assert.equal(after.requests - before.requests, 2 * (after.passes - before.passes));
 });
 
-test('a status that somebody has changed is written again', async () => {
+test('an externally changed status is rewritten', async () => {
   await rest();
   await stand.kube.patchStatus(toyType, namespace, one, { status: { member: 'changed by hand' } });
   await says(one, ({ member }) => member === 'well');
 });
 
-test('a member that changes or falls silent leads to a pass, and so does one that speaks again', async () => {
+test('a member that changes, stops responding or recovers triggers a reconcile', async () => {
   await rest();
   await stand.tellMember(one, { says: 'changed', afterMs: 0 });
   await stand.tellMember(other, { says: null, afterMs: 0 });
@@ -95,21 +94,21 @@ test('a member that changes or falls silent leads to a pass, and so does one tha
   await says(other, ({ member }) => member === 'well');
 });
 
-test('a lost Redis leads to a pass of each cluster, and then to looks again', async (t) => {
+test('after losing Redis, each cluster is reconciled and polling resumes', async (t) => {
   const before = await rest();
   await redisCommand({ url: stand.redisUrl }, 'FLUSHALL');
   await until('each has a pass', async () => (await costs()).passes >= before.passes + names.length);
   const after = await rest();
-  // By itself, a cluster at rest gets no more than that in each period.
+  // An idle cluster gets at most one reconcile per period.
   const periodMs = 0.75 * workerSettings.shape.QUORATE_RESYNC_MS.parse(undefined);
   const perHour = ((after.requests - before.requests) / names.length) * (3_600_000 / periodMs);
   t.diagnostic(`at rest that would be ${perHour.toFixed(1)} requests an hour for each cluster`);
   assert.ok(perHour <= 12);
 });
 
-// Here, since a Quorate runs: to start another one takes longer than all of this.
+// It is in this file to reuse the running Quorate: starting another takes longer than the test.
 test('the benchmark of many clusters (npm run bench -- load) measures what happens', async () => {
-  // It waits until no cluster does, and these are looked at all the time.
+  // The benchmark waits for an empty queue, and these clusters are polled constantly.
   for (const { metadata } of (await stand.kube.list(toyType)).items)
     await stand.kube.delete(toyType, namespace, metadata.name, { uid: metadata.uid ?? '' });
   const count = 20;

@@ -7,8 +7,8 @@ import { openStand } from './open-stand.ts';
 import { createStorm } from './storm.ts';
 
 /**
- * Every process of Quorate, and the servers that it needs, are killed in the middle of creations, changes and deletions.
- * Each time, every cluster ends as it was last asked to be.
+ * Kills each Quorate service and server during creations, changes and deletions. Every cluster must converge to its
+ * latest spec.
  */
 
 const stand = await openStand();
@@ -27,22 +27,22 @@ test('each service is killed, one after the other', () =>
     }
   }));
 
-// What the services have lost must not be found again because a server has lost everything: each has its own storm.
+// Separate storms, so that the recovery from a wiped server cannot mask what the services lost.
 for (const name of servers) test(`${name} is killed`, () => storm.around(async () => kill(name)));
 
 test('all of them are killed at once', () =>
   storm.around(async () => [...services, ...servers].forEach(kill)));
 
-test('a worker is frozen for longer than its locks last, and goes on', () =>
+test('a worker is frozen until its locks expire, and resumes', () =>
   storm.around(async () => {
     stand.process('worker-1').kill('SIGSTOP');
     await storm.changes(40);
     stand.process('worker-1').kill('SIGCONT');
   }));
 
-test('a write of a frozen worker arrives when another has gone on: it changes nothing', async () => {
+test("a frozen worker's late write changes nothing after another has taken over", async () => {
   const ask = (value: string) => stand.kube.apply(toyType, toy('default', 'late', { value }));
-  /** Waits until the ConfigMap holds it, and returns the version that does. */
+  /** Waits until the ConfigMap has the value, and returns its version. */
   const holds = (value: string) =>
     until(`it holds ${value}`, async () => {
       const found = await stand.kube.get(configMapType, 'default', 'late');

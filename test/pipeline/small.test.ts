@@ -15,7 +15,7 @@ import { createTestLog } from '../support/log.ts';
 import { toyEngine } from './engine/engine.ts';
 import { type Stand, startStand } from './stand.ts';
 
-/** The size `small`. That the chart keeps the folder of NATS for its next container, chart-values.test.ts shows. */
+/** The size `small`. chart-values.test.ts checks that the NATS folder survives a container restart. */
 
 const containers = ['nats-server', 'redis-server', 'operator-1'];
 
@@ -31,7 +31,7 @@ async function historyOf({ natsUrl: url }: Stand, stream: 'events' | 'decisions'
   }
 }
 
-test('the history outlives a crash of all containers of the small pod, goes on, and can be replayed', async () => {
+test('the history survives a crash of all containers of the small pod, continues, and can be replayed', async () => {
   await using opened = new AsyncDisposableStack();
   const dir = await mkdtemp(join(tmpdir(), 'quorate-small-'));
   opened.defer(() => rm(dir, { recursive: true, force: true }));

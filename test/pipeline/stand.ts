@@ -22,12 +22,12 @@ import { readMetrics, sumOf } from '../support/metrics.ts';
 import { until } from '../support/wait.ts';
 import type { Part } from './processes/members.ts';
 
-/** A whole Quorate with the smallest engine, each part a process of its own, and members that somebody plays. */
+/** A full Quorate with the minimal engine and fake members, each component in its own process. */
 export interface Stand {
   kube: Kube;
-  /** Replaces the rules by which the API misbehaves (libs/sandbox/faults.ts). */
+  /** Replaces the API fault rules (libs/sandbox/faults.ts). */
   setApiFaults(rules: object[]): Promise<void>;
-  /** What the API tells of itself, e.g. how many requests it got. */
+  /** The API's own metrics, e.g. request counts. */
   apiMetrics(): Promise<string>;
   tasks: Tasks;
   natsUrl: string;
@@ -35,24 +35,24 @@ export interface Stand {
   kubeconfigPath: string;
   /** Where the members answer: `<membersUrl>/<name>`. */
   membersUrl: string;
-  /** Gives the member of that name another part; at first it says at once that it is well. */
+  /** Changes a member's behaviour. By default it responds at once that it is healthy. */
   tellMember(name: string, part: Part): Promise<void>;
   /** How often each member was asked so far, by name. */
   askedCounts(): Promise<Record<string, number>>;
-  /** Ends the workers that run, in order, and starts so many new ones; resolves when they are ready. */
+  /** Stops the workers gracefully and starts this many new ones; resolves when they are ready. */
   startWorkers(count: number, settingsOf?: (name: string) => Record<string, string>): Promise<void>;
   workers(): readonly Service[];
-  /** How many passes the workers have run since they started. */
+  /** The number of reconciles since the workers started. */
   passCount(): Promise<number>;
   /** Everything that runs, in the order of its start. */
   processes(): readonly ManagedProcess[];
-  /** Asks a service on its own port; 0 where nobody answers. */
+  /** The HTTP status from a service's port; 0 if it does not respond. */
   statusAt(name: string, path: '/livez' | '/readyz' | '/metrics'): Promise<number>;
   /** The process of that name, such as `nats-server`, `redis-server`, `sandbox`, `watcher` or `worker-1`. */
   process(name: string): ManagedProcess;
   /** Ends a process as a crash does, and keeps it down. */
   crash(name: string): Promise<void>;
-  /** What the servers and the logs have is in here, as `runFolder` says. */
+  /** Server data and logs, laid out by `runFolder`. */
   dir: string;
   stop(): Promise<void>;
 }
@@ -62,7 +62,7 @@ export type Service = ManagedProcess & { httpPort: number };
 const here = fileURLToPath(new URL('.', import.meta.url));
 const startLimitMs = 120_000;
 
-/** Node as it is in a pod of 512 MiB, as the chart makes them; on a large machine it takes far more. */
+/** Node options as in the chart's 512 MiB pods. On a large machine Node would use far more memory. */
 export const optionsOfPod = (service: string): string =>
   ['--max-old-space-size=256', ...nodeOptionsOf(service)].join(' ');
 
@@ -78,9 +78,9 @@ export async function startStand(options: {
   programs: ProgramPaths;
   /** As the chart has it; by default one watcher and one observer. */
   size?: 'small' | 'replicated';
-  /** What all services are told alike. */
+  /** Settings for all services. */
   settings?: Record<string, string>;
-  /** Told in one line of every process that ended by itself. */
+  /** Gets one line for each process that exits unexpectedly. */
   report?: ProcessReport;
 }): Promise<Stand> {
   const { report = console.error, settings: common } = options;
@@ -96,10 +96,10 @@ export async function startStand(options: {
     NATS_URL: natsUrl,
     REDIS_URL: redisUrl,
     QUORATE_DIGEST_KEY: randomBytes(32).toString('hex'),
-    // What Quorate can do is measured here, and not what it keeps to out of consideration for others.
+    // Measure capacity, not the rate limit.
     QUORATE_KUBE_REQUESTS_PER_SECOND: '100000',
     QUORATE_KUBE_BURST: '100000',
-    // What is counted here is what clusters cost. A sample lists everything, however many there are.
+    // Only per-cluster costs are counted here. A usage sample lists everything, regardless of the cluster count.
     QUORATE_USAGE_MS: '0',
     ...common,
     NODE_COMPILE_CACHE: compileCache(),
@@ -137,7 +137,7 @@ export async function startStand(options: {
     url: redisUrl,
     kube: kube.id,
     log: createLog('bench'),
-    // A full machine may keep Redis from answering for seconds.
+    // On an overloaded machine Redis may not respond for seconds.
     answerTimeoutMs: 30_000,
   });
   const membersUrl = `http://127.0.0.1:${members.httpPort}`;

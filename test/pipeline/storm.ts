@@ -10,35 +10,32 @@ import { configMapType, toy, toyType } from './engine/resource.ts';
 import type { Stand } from './stand.ts';
 
 /**
- * Many clusters that are made, changed and deleted all the time, and whose ConfigMaps somebody spoils by hand. What is
- * done to each follows from a seed; beside it, a model keeps what each was last asked to be.
+ * Continuously creates, changes and deletes many clusters, and tampers with their ConfigMaps. A seed determines the
+ * operations, and a model tracks each cluster's desired state.
  */
 export interface Storm {
-  /**
-   * Breaks something in the middle of a storm. When that is over, and some more has changed, it waits until all is
-   * `settled`.
-   */
+  /** Injects a fault during a storm, makes some more changes, and waits until all is `settled`. */
   around(disturb: () => Promise<void>): Promise<void>;
   /** Resolves when so many more changes were made. */
   changes(count: number): Promise<void>;
-  /** In calm, asks each cluster for another value. */
+  /** Outside a storm, gives each cluster a new value. */
   changeAll(): Promise<void>;
-  /** Waits, in calm, until every cluster is as it was last asked to be, and nothing is left of those that were deleted. */
+  /** Outside a storm, waits until every cluster matches its latest spec and deleted ones have left nothing behind. */
   settled(): Promise<void>;
   close(): Promise<void>;
 }
 
 const namespace = 'default';
 export const clusterCount = 40;
-/** How many change at the same time, each then resting for up to so long. */
+/** The number of concurrent changes, and the maximum pause after each. */
 const laneCount = 5;
 const longestRestMs = 600;
-/** How much changes before something breaks, and after that. */
+/** The number of changes before and after a fault. */
 const enough = 10;
 
 interface Cluster {
   name: string;
-  /** What it was last asked to hold; `undefined` where it was deleted or never made. */
+  /** The desired value; `undefined` if deleted or never created. */
   value?: number | undefined;
   uid: string;
 }
@@ -56,13 +53,13 @@ export async function createStorm({ kubeconfigPath, membersUrl, tellMember }: St
     random: createRandom(seed, `lane ${lane}`),
     clusters: clusters.filter((_, index) => index % laneCount === lane),
   }));
-  // One member for all, so slow that passes are under way and tasks wait all the time.
+  // One shared member, slow enough that reconciles are always running and tasks always waiting.
   const member = 'of-the-storm';
   await tellMember(member, { says: 'well', afterMs: 100 });
   const specOf = (value: number) => ({
     value: String(value),
     memberUrl: `${membersUrl}/${member}`,
-    // Nothing but what happens to it leads to another pass.
+    // Only events trigger reconciles.
     lookAgainMs: 24 * 3_600_000,
   });
   let lastValue = 0;
@@ -70,7 +67,7 @@ export async function createStorm({ kubeconfigPath, membersUrl, tellMember }: St
 
   const toys = new Map<string, KubeObject>();
   const configMaps = new Map<string, KubeObject>();
-  /** The highest value that each ConfigMap has held, by uid. Values only grow, so whoever writes less comes late. */
+  /** The highest value of each ConfigMap, by uid. Values only grow, so a lower one is a stale write. */
   const highest = new Map<string, number>();
   const wentBack: string[] = [];
   const see = (objects: Map<string, KubeObject>, object: KubeObject) => {
@@ -133,7 +130,7 @@ export async function createStorm({ kubeconfigPath, membersUrl, tellMember }: St
     await Promise.all(work);
   }
 
-  /** What of the cluster is not as it was asked for. */
+  /** How the cluster differs from its desired state. */
   function lateOf(cluster: Cluster): string[] {
     const { name } = cluster;
     const asked = askedOf(cluster);
@@ -153,7 +150,7 @@ export async function createStorm({ kubeconfigPath, membersUrl, tellMember }: St
     await until(`${count} more changes`, () => changeCount >= end);
   };
 
-  /** Names the seed in what was thrown. */
+  /** Adds the seed to an error. */
   const withSeed = (error: unknown) =>
     new Error(`${messageOf(error)}\nonce more: SEED=${seed} npm test -- pipeline`, { cause: error });
 
@@ -198,13 +195,13 @@ export async function createStorm({ kubeconfigPath, membersUrl, tellMember }: St
 /** What the ConfigMap must hold; `undefined` where there must be none. */
 const askedOf = ({ value }: Cluster): string | undefined => (value === undefined ? undefined : String(value));
 
-/** What a cluster is asked to hold, or a ConfigMap holds. */
+/** The value in a cluster's spec or in a ConfigMap. */
 function heldIn(object: KubeObject | undefined): string | undefined {
   const { data, spec } = (object ?? {}) as { data?: { value?: string }; spec?: { value?: string } };
   return (data ?? spec)?.value;
 }
 
-/** Asks again where a frozen API has taken no connection for too long: nothing was asked then. */
+/** Retries after a connect timeout on a frozen API, since no request was sent. */
 async function persist<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   const asked = async () => {
     try {
@@ -217,10 +214,10 @@ async function persist<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
   return (await until('the API answers', asked)).answer;
 }
 
-/** The object is another one by now, or gone, or nobody could be asked. */
+/** The object has changed or is gone, or the API is unreachable. */
 const spared = ['KUBE_CONFLICT', 'KUBE_REFUSED', 'KUBE_UNREACHABLE'] as const;
 
-/** Does something to an object as it was seen a moment ago, where that is still possible. */
+/** Acts on a recently seen object, if that is still possible. */
 async function byHand(act: () => Promise<unknown>): Promise<void> {
   try {
     await act();

@@ -178,7 +178,7 @@ async function read(...args: string[]): Promise<KubeObject> {
 }
 
 describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
-  test('the kubeconfig is for its owner only, and nobody gets in without the token', async () => {
+  test('only its owner can read the kubeconfig, and the token is required', async () => {
     assert.equal((await stat(api.kubeconfigPath)).mode & 0o777, 0o600);
     const config = await readFile(api.kubeconfigPath, 'utf8');
     assert.match(config, /certificate-authority-data/);
@@ -198,7 +198,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
     assert.match(await succeeds(['get', 'svc', 'columns']), /ClusterIP +127\.90\.0\.\d+ +<none> +80\/TCP/);
   });
 
-  test('explain teaches from the schema of a CRD', async () => {
+  test('explain uses the schema of a CRD', async () => {
     const taught = await succeeds(['explain', 'database.spec.pod']);
     assert.match(taught, /How the pods of the members look\./);
     assert.match(taught, /labels\s+<map\[string\]string>\s+Labels of every pod\./);
@@ -223,7 +223,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
     assert.equal((await read('db', 'twice-ssa')).metadata.resourceVersion, applied.metadata.resourceVersion);
   });
 
-  test('a field that is no longer applied goes, whichever way it was applied', async () => {
+  test('a field that is no longer applied is removed, with either kind of apply', async () => {
     const before = { version: '3.2.13', pod: { labels: { a: '1', b: '2' } } };
     const now = { pod: { labels: { b: '2' } } };
     for (const [name, ...flags] of [['removed'], ['removed-ssa', '--server-side']] as const) {
@@ -289,7 +289,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
     await fails(['get', 'db', 'bad']);
   });
 
-  test('status and spec are written apart, and each counts for what it is', async () => {
+  test('status and spec are written and counted separately', async () => {
     await succeeds(['create', '-f', '-'], {
       ...database('parts', { size: 3 }),
       status: { phase: 'Made up' },
@@ -308,7 +308,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
     assert.match(await succeeds(['get', 'db', 'parts']), /parts +3 +True/);
   });
 
-  test('a deleted owner takes its dependents along, waits for them, or leaves them', async () => {
+  test('deleting an owner cascades in the background or foreground, or orphans its dependents', async () => {
     for (const policy of ['background', 'foreground', 'orphan']) {
       await succeeds(['create', '-f', '-'], database(policy, {}));
       const { uid } = (await read('db', policy)).metadata;
@@ -320,7 +320,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
         blockOwnerDeletion: true,
       };
       await succeeds(['create', '-f', '-'], configMap(policy, { ownerReferences: [owner] }));
-      // Who has another owner stays with that one.
+      // A dependent with another owner stays.
       await succeeds(['create', '-f', '-'], configMap(`other-${policy}`, {}));
       const { uid: otherUid } = (await read('cm', `other-${policy}`)).metadata;
       const other = { apiVersion: 'v1', kind: 'ConfigMap', name: `other-${policy}`, uid: otherUid };
@@ -335,7 +335,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
     }
   });
 
-  test('a watch shows what comes, changes and goes', async () => {
+  test('a watch shows additions, changes and deletions', async () => {
     const watching = start([
       'get',
       'pods',
@@ -356,7 +356,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
     watching.kill();
   });
 
-  test('labels and fields select', async () => {
+  test('label and field selectors', async () => {
     await succeeds(
       ['create', '-f', '-'],
       pod('select-a', { labels: { s: 'a' } }),
@@ -370,7 +370,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
     assert.deepEqual(await names('-l', 's', '--chunk-size=1'), ['pod/select-a', 'pod/select-b']);
   });
 
-  test('a namespace goes with its content', async () => {
+  test('deleting a namespace deletes its content', async () => {
     await succeeds(['create', 'namespace', 'passing']);
     await succeeds(['create', 'secret', 'generic', 'word', '--from-literal=a=b', '-n', 'passing']);
     await succeeds(['delete', 'namespace', 'passing', '--timeout=30s']);
@@ -378,7 +378,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
     assert.deepEqual(store.list(resourceTypes.secret, 'passing'), []);
   });
 
-  test('a claim waits for the pod that uses it', async () => {
+  test('a PVC waits for the pod that uses it', async () => {
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
     const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'used' }, spec };
     const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'used' } }];
@@ -400,7 +400,7 @@ describe('the sandbox API and kubectl', { concurrency: 2 }, () => {
     assert.match(await fails(['logs', 'node', '-c', 'none']), /container none is not valid for pod node/);
   });
 
-  test('a watch from a past that is not kept is told so, and bookmarks carry the version on', async () => {
+  test('a watch from an expired version is rejected, and bookmarks advance the version', async () => {
     const events = async (query: string): Promise<KubeObject[]> => {
       const lines = await succeeds(['get', '--raw', `/api/v1/nodes?watch=1&timeoutSeconds=1${query}`]);
       return lines

@@ -95,7 +95,7 @@ for (const [index, program] of programs.entries()) {
 
     after(() => succeeds(kubectl, ['delete', 'crd', '--all']));
 
-    test('is applied, changed, and applied again as it was got', async () => {
+    test('is applied, changed, and reapplied from the output of get', async () => {
       assert.match(
         await succeeds(kubectl, apply, list()),
         /configmap\/one .*\nconfigmap\/two .*\nservice\/three .*\netcdcluster\S+\/four created/,
@@ -122,7 +122,7 @@ for (const [index, program] of programs.entries()) {
       );
     });
 
-    test('alone makes kubectl read the document of version 2', async () => {
+    test('is the only case in which kubectl reads OpenAPI v2', async () => {
       const single = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'single' } });
       const reading = /GET.*\/openapi\/v2/;
       for (const input of [single, single.replace('}}', ',"labels":{"a":"b"}}}')]) {

@@ -19,7 +19,6 @@ import { until } from '../support/wait.ts';
 const folder = mkdtempSync(join(tmpdir(), 'quorate-node-'));
 let store: Store;
 let node: SandboxNode;
-/** All that ever happened. */
 const changes: StoreChange[] = [];
 
 before(async () => {
@@ -54,7 +53,7 @@ function main(name: string): ContainerStatus | undefined {
   return statusOf(name).containerStatuses?.[0];
 }
 
-/** The states of a pod's container in which it waited to be started again after it had failed. */
+/** The container's back-off states after failures. */
 const pausesOf = (name: string): ContainerStatus[] =>
   changes
     .filter(({ object }) => object.kind === 'Pod' && object.metadata.name === name)
@@ -71,7 +70,7 @@ async function logOf(name: string, previous = false): Promise<string> {
   return (await (await node.runtime.logs(found, 'main', options)).toArray()).join('');
 }
 
-/** Waits for a text in the log: the one proof that a program has come so far. */
+/** Waits for a text in the log, the only proof that the program got that far. */
 async function logContains(name: string, text: string): Promise<void> {
   const found = store.get(resourceTypes.pod, 'default', name);
   assert.ok(found);
@@ -98,7 +97,7 @@ test('a pod runs to its end, and its log is read', async () => {
   store.delete(resourceTypes.pod, 'default', 'hello');
 });
 
-test('a container runs once its command does, and not while it is being made', async () => {
+test('a container is Running once its command starts, and not while it is being created', async () => {
   const program = Promise.withResolvers<string>();
   const unsubscribe = store.watch(() => {
     const { state, containerID } = main('made') ?? {};
@@ -132,7 +131,7 @@ test('env knows the pod, refers to objects and expands', async () => {
   store.delete(resourceTypes.pod, 'default', 'env');
 });
 
-test('a file that has an annotation changes with it', async () => {
+test('a downward API file follows its annotation', async () => {
   const fieldRef = { fieldPath: "metadata.annotations['told']" };
   pod(
     'told',
@@ -174,7 +173,7 @@ test('init containers run first, volumes carry what they wrote', async () => {
   store.delete(resourceTypes.pod, 'default', 'init');
 });
 
-test('a container that ends is started again, at once and then after a pause', async () => {
+test('a container that exits is restarted, at once and then with back-off', async () => {
   pod('crash', { command: ['sh', '-c', 'echo run; exit 7'] });
   const pause = await until('back-off', () => pausesOf('crash')[0]);
   assert.equal(pause.restartCount, 1);
@@ -199,7 +198,7 @@ test('a command that does not exist says so', async () => {
   for (const name of ['missing', 'unknown']) store.delete(resourceTypes.pod, 'default', name);
 });
 
-test('a pod is asked to end, and made to when its grace is over', async () => {
+test('a pod gets SIGTERM, and SIGKILL after its grace period', async () => {
   const polite = "trap 'exit 0' TERM; echo on; while :; do sleep 0.02; done";
   pod('polite', { command: ['sh', '-c', polite] }, { terminationGracePeriodSeconds: 30 });
   pod(
@@ -224,7 +223,7 @@ test('a pod is asked to end, and made to when its grace is over', async () => {
   assert.ok(!isAlive(pid));
 });
 
-test('a hook runs before the process is told to end, also one that fails', async () => {
+test('a preStop hook runs before SIGTERM, even if it fails', async () => {
   const script = "trap 'cat /tmp/word' TERM; echo on; until [ -e /tmp/end ]; do sleep 0.02; done";
   const preStop = { exec: { command: ['sh', '-c', 'echo hooked >/tmp/word; exit 1'] } };
   pod(
@@ -281,7 +280,7 @@ async function run(podName: string, command: string[]): Promise<{ code: number; 
   return { code: await session.exit, output };
 }
 
-/** Runs a command until it ends with `code`, as what it looks at takes its moment to come true. */
+/** Retries a command until it exits with `code`. */
 async function eventuallyExec(podName: string, command: string[], code: number) {
   const endMs = performance.now() + 60_000;
   for (;;) {
@@ -313,7 +312,7 @@ test('three etcd members find each other by name', async (t) => {
   t.diagnostic(`all running after ${Math.round(performance.now() - startMs)} ms`);
   for (const name of members) await until(`${name} ready`, isReady(name));
   t.diagnostic(`all ready after ${Math.round(performance.now() - startMs)} ms`);
-  // A busy machine may make them elect anew at any time.
+  // A busy machine may cause an election at any time.
   const { code, output } = await eventuallyExec('db-1', ['etcdctl', 'member', 'list'], 0);
   assert.equal(code, 0, output);
   assert.equal(output.trim().split('\n').length, 3, output);
@@ -324,7 +323,7 @@ test('three etcd members find each other by name', async (t) => {
   assert.equal((await eventuallyExec('db-2', ['etcdctl', 'put', 'a', 'b'], 0)).code, 0);
 });
 
-test('a member that is deleted and comes back with its claim has its data', async (t) => {
+test('a member that is recreated with its PVC has its data', async (t) => {
   const startMs = performance.now();
   store.delete(resourceTypes.pod, 'default', 'db-2');
   await until('gone', isGone('db-2'));
@@ -353,7 +352,7 @@ test('a name that appears resolves at once in pods that run already', async () =
   assert.equal((await eventuallyExec('db-1', ['getent', 'hosts', 'late.db.default.svc'], 2)).output, '');
 });
 
-test('a service leads to its ready endpoints', async () => {
+test('a service routes to its ready endpoints', async () => {
   const clusterIP = node.allocateClusterIp();
   const metadata = { namespace: 'default', name: 'db-client' };
   store.create(resourceTypes.service, {
@@ -380,7 +379,7 @@ test('a killed process is started again in the same pod', async () => {
   await until('ready', isReady('db-3'));
 });
 
-test('another image restarts the container at once in the same pod, and asks it to end first', async () => {
+test('an image change stops the container gracefully and restarts it at once in the same pod', async () => {
   const script = "trap 'echo bye; exit 0' TERM; echo run; while :; do sleep 0.02; done";
   const { uid } = pod('renewed', { command: ['sh', '-c', script] }).metadata;
   await until('running', () => main('renewed')?.state.running);
@@ -421,7 +420,7 @@ test('a failing liveness probe restarts the container', async () => {
     failureThreshold: 1,
     timeoutSeconds: 10,
   };
-  // As in any container, a SIGTERM that comes before the trap is lost: only "on" says that it would be heard.
+  // As in any container, a SIGTERM before the trap is lost. "on" shows that the trap is set.
   const script = "trap 'exit 0' TERM; echo on; while :; do sleep 0.02; done";
   pod('sick', { command: ['sh', '-c', script], livenessProbe });
   await until('ready', isReady('sick'));
@@ -433,7 +432,7 @@ test('a failing liveness probe restarts the container', async () => {
   await until('gone', isGone('sick'));
 });
 
-test('a node that dies takes all processes, and comes back with all pods', async () => {
+test('a node failure kills all processes, and all pods return with the node', async () => {
   const pids = members.map((name) => Number(main(name)?.containerID?.split('//')[1]));
   await node.die();
   assert.ok(!pids.some(isAlive));
@@ -444,7 +443,7 @@ test('a node that dies takes all processes, and comes back with all pods', async
   assert.equal((await eventuallyExec('db-1', ['etcdctl', 'get', 'a'], 0)).output, 'a\nb\n');
 });
 
-test('a claim stays as long as a pod uses it, and its folder goes with it', async () => {
+test('a PVC stays while a pod uses it, and its folder is deleted with it', async () => {
   const claim = store.get(resourceTypes.claim, 'default', 'db-3');
   assert.ok(claim);
   const { volumeName } = claim['spec'] as { volumeName: string };

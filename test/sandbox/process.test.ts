@@ -50,7 +50,7 @@ const claim = {
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
 };
 
-// It leaves a child of its own behind, which must not outlive it either.
+// The script starts a child, which must not outlive the sandbox either.
 const script = 'echo kept > /data/file; sleep 1000 & echo written; wait';
 
 const pod = {
@@ -70,7 +70,7 @@ const pod = {
   },
 };
 
-/** Applies the pod; answers the ids of its processes on this machine. */
+/** Applies the pod and returns its local PIDs. */
 async function runPod({ kubectl }: Sandbox): Promise<number[]> {
   await kubectl(['apply', '-f', '-'], [claim, pod].map((object) => JSON.stringify(object)).join('\n'));
   await kubectl(['wait', '--for=condition=Ready', 'pod/writer', '--timeout=60s']);

@@ -5,10 +5,9 @@ import { parseAllDocuments, stringify } from 'yaml';
 import type { KubeObject } from '../../libs/kube/object.ts';
 import { ensurePrograms } from '../../services/cli/toolchain/ensure.ts';
 
-/** The Helm chart, as tests look at it. */
 export const chart = resolve('deploy/helm/quorate');
 
-/** Runs helm; throws an error with what it printed where it fails. The input is what it reads as file `-`. */
+/** Runs helm with `input` on stdin; throws with its output on failure. */
 export async function helm(args: string[], input = ''): Promise<string> {
   const { helm: program = '' } = await ensurePrograms(['helm'], console.error);
   const running = promisify(execFile)(program, args);
@@ -36,7 +35,7 @@ export function objectsIn(text: string): KubeObject[] {
   });
 }
 
-/** Values for NATS and Redis that somebody else runs, with all that they may ask for. */
+/** Values for external NATS and Redis, with all authentication options. */
 export const existingServers = {
   nats: {
     url: 'tls://nats-1.example,tls://nats-2.example:4223',

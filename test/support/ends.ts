@@ -2,8 +2,8 @@ import { Socket } from 'node:net';
 import { after } from 'node:test';
 
 /**
- * Imported before each test file: the file ends, whatever its tests left open. Node would wait for ever for a client that
- * connects anew again and again, and a test that fails leaves such clients behind.
+ * Preloaded into each test file to force it to exit. A failing test can leave reconnecting clients behind, which would
+ * keep Node alive forever.
  */
 const endInMs = (delayMs: number, why: string) => {
   const end = () => {
@@ -13,7 +13,7 @@ const endInMs = (delayMs: number, why: string) => {
   setTimeout(end, delayMs).unref();
 };
 
-/** Whom this process is still connected to. No public function of Node tells. */
+/** The peers of open connections. Node has no public API for this. */
 const peers = (): string[] =>
   (process as unknown as { _getActiveHandles(): unknown[] })
     ._getActiveHandles()

@@ -17,13 +17,13 @@ export interface EtcdProcess {
   readonly peerUrl: string;
   /** The process, e.g. to freeze it with SIGSTOP; it changes with every restart. */
   readonly pid: number;
-  /** Ends it in order; its data stays. */
+  /** Stops it gracefully; its data stays. */
   stop(): Promise<void>;
   /** Ends it as a power cut would; its data stays. */
   kill9(): Promise<void>;
   /**
-   * Starts it again with its data (ending it first where it still runs) and waits until it sees a leader. etcd
-   * answers nothing before that: where quorum needs several, restart them together.
+   * Restarts it with its data and waits until it sees a leader. etcd does not respond before that, so restart the
+   * members needed for quorum together.
    */
   restart(): Promise<void>;
 }
@@ -33,10 +33,7 @@ export interface EtcdProcesses {
   readonly members: EtcdProcess[];
   /** The endpoints of all of them, whether they run or not. */
   endpoints(): string[];
-  /**
-   * Starts one more member. `register` gets its peer URL, adds it to the cluster and answers the members that
-   * etcd then lists.
-   */
+  /** Starts one more member. `register` adds its peer URL to the cluster and returns the new member list. */
   join(register: (peerUrl: string) => Promise<EtcdMember[]>): Promise<EtcdProcess>;
   /** Ends all processes and removes their data. */
   stop(): Promise<void>;

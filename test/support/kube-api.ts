@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createLocalServer } from '../../libs/certificates/authority.ts';
 
-/** An HTTPS server that plays a Kubernetes API as a test scripts it, and the kubeconfig to reach it. */
+/** A scripted HTTPS Kubernetes API, and its kubeconfig. */
 export interface ScriptedApi {
   readonly kubeconfigPath: string;
   /** How many connections it accepted. */

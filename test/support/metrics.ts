@@ -10,7 +10,7 @@ export function sumOf(
     .reduce((sum, [, , value]) => sum + Number(value), 0);
 }
 
-/** What a service on this machine says of itself. */
+/** Scrapes a local service. */
 export async function readMetrics({ httpPort }: { httpPort: number }): Promise<string> {
   const reply = await fetch(`http://127.0.0.1:${httpPort}/metrics`);
   return reply.text();

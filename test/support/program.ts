@@ -2,8 +2,8 @@ import { styleText } from 'node:util';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 
 /**
- * Runs a program of the tests as a command: exit code 0 where `main` says that all is well, 1 where it does not or
- * fails, and 2, with the usage, where its options cannot be read.
+ * Runs a test program as a command. Exits with 0 if `main` reports success, 1 if it fails, and 2 with the usage on
+ * invalid options.
  */
 export async function runProgram<Options>(
   usage: string,

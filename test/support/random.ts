@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 
-/** Chance that a seed repeats. */
+/** Seeded randomness. */
 export interface Random {
   /** A whole number from 0 to `below` − 1. */
   below(below: number): number;
-  /** One of them; throws where there is none. */
+  /** Throws if the list is empty. */
   pick<Item>(items: readonly Item[]): Item;
 }
 
-/** The same numbers for the same seed and name, in the order in which they are asked for. */
+/** The same seed and name give the same sequence. */
 export function createRandom(seed: number, name: string): Random {
   let turn = 0;
   const below = (limit: number) => {

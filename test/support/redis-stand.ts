@@ -18,28 +18,28 @@ import type { ContainerSpec } from '../../libs/sandbox/node/spec.ts';
 import { type RealRedis, type Restore, realRedis } from './redis.ts';
 
 /**
- * What the likeness of Redis cannot prove: that Redis itself does as it does. The engine, its client and its steps run as they
- * are, on real servers; only Kubernetes is simulated.
+ * Checks that real Redis behaves like its simulator. The engine, client and steps run unchanged on real servers; only
+ * Kubernetes is simulated.
  */
 export interface RedisStand {
   kube: MemoryKube;
   node: SimulatedNode;
   servers: RealRedis;
-  /** Does this step, as a plan would have it done. */
+  /** Runs a step as a plan would. */
   act(step: string, args: unknown): Promise<unknown>;
   specify(spec: object): void;
   pass(): Promise<Plan>;
-  /** Passes until one is as wanted; what they were, if none is within this time. */
+  /** Reconciles until a plan matches; reports the plans on timeout. */
   passUntil(isWanted: (plan: Plan) => boolean | Promise<boolean>, limitMs?: number): Promise<void>;
-  /** That of clients, if they need one. */
+  /** The client password, if any. */
   password(): string | undefined;
-  /** What every server says of itself. */
+  /** Every server's own status. */
   look(): Promise<(NodeFact & { ip: string; name: string })[]>;
 }
 
 export const isWell = ({ reason }: Plan): boolean => reason === 'Healthy';
 
-/** `restore`: it begins with a backup, which this puts into the data folders of its members. */
+/** `restore` puts a backup into the members' data folders before they start. */
 export async function openRedisStand(
   connect: Connect = connectRedis,
   speed = 1,
@@ -60,12 +60,12 @@ export async function openRedisStand(
     entriesOf(kube.kept(resourceTypes.secret).find(({ metadata }) => metadata.name === name));
   const password = () => secret('example-password')['password'];
 
-  /** That of a member's container, from what the simulated Kubernetes has. */
+  /** A member container's environment, from the simulated Kubernetes. */
   function environment(member: string): Record<string, string> {
     const pod = kube.kept(resourceTypes.pod).find(({ metadata }) => metadata.name === member);
     const spec = pod?.['spec'] as { containers: ContainerSpec[] } | undefined;
     const container = spec?.containers[0];
-    // Nobody knows the names of services here.
+    // Service names do not resolve here.
     const isFound = ({ metadata }: KubeObject) => metadata.labels?.[labels.role] === 'primary';
     const found = kube.kept(resourceTypes.pod).find(isFound)?.['status'] as { podIP?: string } | undefined;
     const read: ReadEntries = (_kind, name) =>

@@ -8,13 +8,13 @@ import type { Likeness, Process } from '../../libs/members/simulator/node.ts';
 import { bound, endChild } from './child.ts';
 
 /**
- * Redis itself in the place of its likeness: a simulated Kubernetes starts real servers, each with the command of its pod and
- * on its pod's address, which must be one of loopback.
+ * Real Redis in place of the simulator. A simulated Kubernetes starts each server with its pod's command on its pod's
+ * IP, which must be loopback.
  */
 export interface RealRedis extends Likeness {
   /** Sends a signal to the server of this member. */
   signal(member: string, signal: NodeJS.Signals): void;
-  /** What members find of their Secret with a certificate, from now on. */
+  /** Sets the content of the members' mounted certificate Secret. */
   mount(entries: Record<string, string>): void;
   /** Ends all servers and removes their data. */
   stop(): Promise<void>;
@@ -23,7 +23,7 @@ export interface RealRedis extends Likeness {
 /** Puts a member's share of a backup into its data folder. */
 export type Restore = (folder: string, share: Share) => Promise<void>;
 
-/** `environmentOf`: the variables of a member's container, as Kubernetes gives them to its start. */
+/** `environmentOf` gives a member container's environment at startup. */
 export async function realRedis(
   nodeTimeoutMs: number,
   environmentOf: (member: string) => Record<string, string>,
@@ -70,7 +70,7 @@ export async function realRedis(
     signal(member, signal) {
       for (const [{ name }, child] of children) if (name === member) child.kill(signal);
     },
-    // All at one moment, as Kubernetes does.
+    // Atomically, as Kubernetes does.
     mount(entries) {
       if (JSON.stringify(entries) === mounted) return;
       mounted = JSON.stringify(entries);

@@ -15,11 +15,11 @@ export interface TestServer {
   readonly dir: string;
   /** The running process, e.g. to freeze it with SIGSTOP; it changes with every restart. */
   readonly pid: number;
-  /** Ends it in order and removes the directory where this module made it. */
+  /** Stops it gracefully, and removes the directory if this module created it. */
   stop(): Promise<void>;
-  /** Ends it as a power cut would; the directory and the port stay its own. */
+  /** Kills it, keeping its directory and port. */
   kill9(): Promise<void>;
-  /** Starts it again (ending it first where it still runs) on the same port, on request with nothing stored. */
+  /** Restarts it on the same port, optionally with no data. */
   restart(options?: { empty?: boolean }): Promise<void>;
 }
 
@@ -27,11 +27,11 @@ export interface ServerKind {
   name: string;
   /** Environment variable that names the program. */
   variable?: string;
-  /** The program, where it is not the machine's own. */
+  /** The program's path, if not the system's. */
   program?: string;
   scheme: string;
   arguments: (port: number, dir: string) => string[];
-  /** What to send to a new connection, and how the answer of a server that is ready begins. */
+  /** The readiness check: what to send, and how the response starts. */
   greeting: { send: string; expect: RegExp };
 }
 
@@ -58,7 +58,7 @@ const redis: ServerKind = {
 export interface ServerOptions {
   dir?: string;
   port?: number;
-  /** More of the program's own, e.g. who is let in. */
+  /** Extra arguments, e.g. for authentication. */
   arguments?: string[];
 }
 
@@ -82,7 +82,7 @@ export async function startServer(kind: ServerKind, options: ServerOptions): Pro
       child = await startProcess(kind, port, dir, options.arguments);
       break;
     } catch (error) {
-      // Somebody else may have taken the port between our look and the server's start.
+      // Another process may have taken the port before the server started.
       if (options.port !== undefined || attempt === 5) throw error;
       port = await freePort();
     }
@@ -142,7 +142,7 @@ async function startProcess(
     }
     await sleep(20);
   }
-  // The answer may have come from another server on that port, while ours found it taken.
+  // The response may have come from another server that holds the port.
   if (hasEnded(child)) throw new Error(`${kind.name} did not start on port ${port}: ${output}`);
   return child;
 }
@@ -192,7 +192,7 @@ function find(program: string): string | undefined {
         accessSync(path, constants.X_OK);
         return true;
       } catch {
-        // Not there, or not to be executed: the next folder may have it.
+        // Missing or not executable; try the next folder.
         return false;
       }
     });

@@ -6,9 +6,9 @@ import { until } from './wait.ts';
 
 /** A service as a process of its own, with its HTTP port; it ends with the test. */
 export interface ServiceProcess {
-  /** Status and text of the answer, or `undefined` where nobody answers. */
+  /** `undefined` if the service does not respond. */
   get(path: string): Promise<{ status: number; text: string } | undefined>;
-  /** Asks it to stop, in order; resolves to its exit code, or to the signal that ended it. */
+  /** Stops it gracefully; resolves to its exit code or signal. */
   stop(): Promise<number | NodeJS.Signals | null>;
   /** Sends a signal to it, e.g. SIGKILL or SIGSTOP, and waits for nothing. */
   kill(signal: NodeJS.Signals): void;
@@ -59,7 +59,7 @@ export function startService(
       }
     },
     stop() {
-      // What contains the service would only die of the signal.
+      // Signal the service itself: its wrapper would just die.
       const contained = descendantsOf(child.pid ?? 0).at(-1);
       if (contained === undefined) child.kill('SIGTERM');
       else process.kill(contained.pid, 'SIGTERM');

@@ -15,14 +15,14 @@ export interface CollectedSpan {
   endMs: number;
   attributes: Record<string, string>;
   links: { traceId: string }[];
-  /** Of the error that ended it. */
+  /** The error message, if the span failed. */
   error?: string;
 }
 
 export interface Collector {
   readonly url: string;
   spans(): CollectedSpan[];
-  /** All that came, as it came. */
+  /** Everything received, raw. */
   text(): string;
   /** The headers of the last request. */
   headers(): Record<string, unknown>;

@@ -15,7 +15,7 @@ export async function until<Answer>(
     if (answer) return answer as Exclude<NonNullable<Answer>, false>;
     const waitedMs = performance.now() - startMs;
     if (waitedMs > limitMs) throw new Error(`did not happen within ${limitMs} ms: ${what}`);
-    // To ask is work, too. What takes long is asked for less often.
+    // Polling costs CPU, so back off.
     await sleep(Math.min(10 + waitedMs / 20, 100));
   }
 }

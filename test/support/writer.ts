@@ -4,12 +4,11 @@ import { connectEtcd } from '../../libs/engines/etcd/client/client.ts';
 import { messageOf } from '../../libs/errors/catalogue.ts';
 import type { Log } from '../../libs/service/log.ts';
 
-/** What a writer needs of a database: a connection by which it keeps values by their keys. */
+/** The key-value connection that a writer needs. */
 export interface Store {
-  /** Resolves when it is promised that the value is kept; rejects where nobody knows. */
+  /** Resolves when the write is acknowledged; rejects if its outcome is unknown. */
   put(key: string, value: string): Promise<unknown>;
   delete(key: string): Promise<unknown>;
-  /** All that begins with the prefix. */
   range(prefix: string): Promise<{ key: string; value: string }[]>;
   close(): void;
 }
@@ -22,29 +21,29 @@ export interface Writer {
   acknowledged(): number;
   /** The longest time without an acknowledged write, the present one included; in milliseconds. */
   longestPauseMs(): number;
-  /** The longest of those that have ended. From then on, only later ones count. */
+  /** Returns the longest finished pause, and resets it. */
   takePauseMs(): number;
   /** Ends the writing; waits for the write in flight. */
   stop(): Promise<void>;
   /**
-   * Reads every write acknowledged before this call, linearizably, from the first of `endpoints` that answers
-   * within a minute; throws an assertion that lists the lost and the wrong ones, and those that are back.
+   * Reads every write acknowledged before this call, linearizably, from the first of `endpoints` that responds within a
+   * minute. Throws an assertion that lists lost, wrong and resurrected keys.
    */
   verify(endpoints: string[]): Promise<void>;
-  /** Remembers what was acknowledged by now. Returns what verifies that and no more, at any later time. */
+  /** Returns a function that later verifies only the writes acknowledged so far. */
   remember(): Writer['verify'];
 }
 
 const writeTimeoutMs = 1000;
 
-/** Of so many writes, one is deleted again as soon as it is acknowledged. */
+/** One in this many writes is deleted as soon as it is acknowledged. */
 const deletedEvery = 4;
 
 /**
- * Writes `<prefix><number>`, one after another, each key once, and deletes some of them again. A write or a deletion
- * that failed is unknown: it may have been stored, so nothing is asserted about its key, which is not used again.
- * After every failure it asks for the endpoints (`host:port`) anew and moves to the next. It rests for
- * `betweenWritesMs` after each write: a few hundred a second show every gap and leave the processors to what is tested.
+ * Writes the keys `<prefix><number>` in turn, and deletes some. A failed write or delete may still have been applied,
+ * so its key is neither checked nor reused. After a failure it refreshes the endpoints (`host:port`) and moves to the
+ * next. It pauses `betweenWritesMs` after each write: a few hundred a second show every gap without starving the system
+ * under test.
  */
 export function startWriter(options: {
   endpoints: () => string[];
@@ -52,7 +51,7 @@ export function startWriter(options: {
   betweenWritesMs?: number;
   /** Each attempt is a new connection, and with a password that costs the server CPU. */
   afterFailureMs?: number;
-  /** To etcd unless told. */
+  /** Defaults to etcd. */
   connect?: ConnectStore;
   log?: Log;
 }): Writer {
@@ -157,7 +156,7 @@ async function readAll(
   let failure: unknown = new Error('there is no endpoint to read from');
   for (const beganMs = Date.now(); Date.now() < beganMs + 120_000; await sleep(100)) {
     for (const endpoint of endpoints) {
-      // Ever more patient: late in a long life there is much to read, and a member that has just started is slow at it.
+      // The timeout grows: a long test leaves much to read, and a member that has just started is slow.
       const client = connect(endpoint, { timeoutMs: Math.max(5000, Date.now() - beganMs) });
       try {
         return await client.range(prefix);

@@ -9,10 +9,7 @@ import type { Stand } from '../../pipeline/stand.ts';
 import { until } from '../../support/wait.ts';
 import { inParallel } from './parallel.ts';
 
-/**
- * How many clusters share a namespace. A list by label costs an API server all objects of its namespace, so nobody
- * keeps thousands of clusters in one.
- */
+/** Clusters per namespace. A list by label scans the whole namespace, so thousands in one would be unrealistic. */
 const perNamespace = 100;
 const inFlight = 32;
 const createLimitMs = 1_800_000;
@@ -30,7 +27,7 @@ export function clusterOf(index: number): Cluster {
   return { namespace, name, key: formatKey({ engine: engineName, namespace, name }) };
 }
 
-/** Creates the clusters from number `first` on, and waits until each has what it wants and says so. */
+/** Creates the clusters from number `first` on, and waits until each reports that it has converged. */
 export async function createClusters(
   stand: Stand,
   { first, end }: { first: number; end: number },
@@ -52,7 +49,7 @@ export async function createClusters(
     const { items } = await kube.list(toyType);
     const available = items.filter(isAvailable).length;
     progress(`${available} of ${end} clusters are available`);
-    // To list thousands of clusters is work that the others need the machine for.
+    // Listing thousands of clusters takes CPU from the services.
     if (available < end) await sleep(1000);
     return available >= end;
   };
@@ -63,7 +60,7 @@ async function createNamespace(kube: Kube, name: string): Promise<void> {
   try {
     await kube.create(resourceTypes.namespace, { apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
   } catch (error) {
-    // Clusters of before are in it.
+    // It already holds earlier clusters.
     if (!isError(error, 'KUBE_EXISTS')) throw error;
   }
 }

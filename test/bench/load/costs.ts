@@ -1,22 +1,21 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import type { Stand } from '../../pipeline/stand.ts';
 
-/** What processes cost, as the kernel knows it (proc(5)). */
+/** Process resource usage from proc(5). */
 
 const ticksPerSecond = 100;
 
-/** The processor time that a process has used so far, in seconds. */
 export function cpuSeconds(pid: number | undefined): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  // Counted behind the command's name, which may contain anything: utime and stime are fields 14 and 15.
+  // Count from after the command name, which may contain anything. utime and stime are fields 14 and 15.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return (Number(fields[11]) + Number(fields[12])) / ticksPerSecond;
 }
 
-/** What a process is one of, e.g. `worker`. */
+/** The component of a process, e.g. `worker`. */
 export const partOf = (process: string): string => process.replace(/-\d+$/, '');
 
-/** The processor time used so far, in seconds, by part; of the workers all together. */
+/** CPU seconds so far by component, with all workers summed. */
 export function cpuOf(stand: Stand): Map<string, number> {
   const seconds = new Map<string, number>();
   for (const { name, pid } of stand.processes()) {
@@ -46,7 +45,7 @@ function openFiles(pid: number | undefined): string[] {
     try {
       return [readlinkSync(`${folder}/${name}`)];
     } catch {
-      // It was closed while we looked.
+      // Closed in the meantime.
       return [];
     }
   });

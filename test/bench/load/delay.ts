@@ -13,24 +13,24 @@ export interface Delays {
   p50: number;
   p99: number;
   wantedPerSecond: number;
-  /** How many events were really made in a second. */
+  /** The achieved event rate. */
   perSecond: number;
-  /** The part of the events that the passes name; a cluster that is woken often names only the last ones. */
+  /** The share of events named in records. A frequently triggered cluster names only the latest. */
   namedShare: number;
 }
 
-/** Requests of the generator under way at once; more would only wait in the API. */
+/** Concurrent generator requests; more would only queue in the API. */
 const inFlight = 16;
-/** How long to wait for records that may not come, since some events are named by none. */
+/** How long to wait for records that may never come, since some events appear in none. */
 const lastRecordsMs = 10_000;
-/** On a full machine the watcher may be minutes behind. */
+/** On an overloaded machine the watcher may be minutes behind. */
 const storeLimitMs = 600_000;
 const annotation = 'bench.quorate.io/tick';
 
 /**
- * From an event, as the watcher stamped it, to the start of the first pass that names it among what woke it, in
- * milliseconds. The events are annotations, written at a steady pace on one cluster after the other; the streams are
- * read when all is over, so that reading them disturbs nothing.
+ * Milliseconds from the watcher's event timestamp to the start of the first reconcile that names the event. The events
+ * are annotations, written round-robin at a steady rate. The streams are read afterwards, so as not to disturb the
+ * measurement.
  */
 export async function measureDelays(
   stand: Stand,
@@ -70,7 +70,7 @@ export async function measureDelays(
   await until('every event is stored', areStored, storeLimitMs);
   await untilQuiet(stand, clusters.length);
   const delays = new Map<string, number>();
-  // The workers may still have to hear of an event, or to send the last records.
+  // The workers may still have events to receive or records to send.
   const overMs = performance.now() + lastRecordsMs;
   for (let from = since; delays.size < ours.size && performance.now() < overMs; await sleep(500)) {
     for await (const { payload, time: stored } of bus.read({

@@ -9,19 +9,19 @@ import { growthOf, tableOf } from './table.ts';
 
 export interface LoadOptions {
   programs: ProgramPaths;
-  /** Numbers of clusters, growing. */
+  /** Cluster counts, ascending. */
   sizes: readonly number[];
   /** Numbers of workers. */
   workers: readonly number[];
   log: (line: string) => void;
 }
 
-/** All watches begin anew together, once in `idleMs`. */
+/** All watches restart together, once per `idleMs`. */
 const measured = { eventsPerSecond: [100, 500], eventsMs: 10_000, passesMs: 8000, idleMs: 50_000 };
-/** While clusters are made. */
+/** Workers while clusters are created. */
 const makers = 2;
 
-/** Many clusters, more and more of them, each number with more and more workers. */
+/** Measures each cluster count with each worker count. */
 export async function measureLoad({ programs, sizes, workers, log }: LoadOptions): Promise<void> {
   const dir = await mkdtemp(join(tmpdir(), 'quorate-load-'));
   const stand = await startStand({ dir, programs });
@@ -52,7 +52,7 @@ export async function measureLoad({ programs, sizes, workers, log }: LoadOptions
   }
 }
 
-/** What is being done, in one line of the terminal that the next one overwrites; files get none of it. */
+/** A self-overwriting progress line, on terminals only. */
 function progress(line: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${line}`);
 }

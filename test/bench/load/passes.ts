@@ -6,10 +6,10 @@ import type { Cluster } from './clusters.ts';
 const drainLimitMs = 600_000;
 const keepUpLimitMs = 120_000;
 
-/** Of very many clusters, so many have their pass all the time. */
+/** With very many clusters, this many are reconciling at any time. */
 const fewOf = (clusters: number): number => Math.floor(clusters / 200);
 
-/** Whether hardly a cluster waits for a worker; where not, that is said a moment later. */
+/** Whether the queue is nearly empty. Pauses briefly before returning false. */
 async function isQuiet({ tasks }: Stand, clusters: number): Promise<boolean> {
   const { waiting, running } = await tasks.counts();
   const isSo = waiting + running <= fewOf(clusters);
@@ -17,21 +17,21 @@ async function isQuiet({ tasks }: Stand, clusters: number): Promise<boolean> {
   return isSo;
 }
 
-/** Whether the workers have the time to look at all clusters: where not, they wait ever longer for that. */
+/** Whether the workers can poll all clusters. If not, the backlog keeps growing. */
 export async function keepUp(stand: Stand, clusters: number): Promise<boolean> {
   for (const endMs = performance.now() + keepUpLimitMs; performance.now() < endMs; await sleep(100))
     if ((await isQuiet(stand, clusters)) && (await stand.tasks.longestWaitMs()) < 1000) return true;
   return false;
 }
 
-/** Waits until the clusters have had the passes that they waited for. */
+/** Waits until the queue has drained. */
 export async function untilQuiet(stand: Stand, clusters: number): Promise<void> {
   await until('hardly a cluster waits for a pass', () => isQuiet(stand, clusters), drainLimitMs);
 }
 
 /**
- * Waits until the clusters rest. A pass that an event woke is followed by one by the clock, 10 s later, which confirms what
- * it saw; from then on clusters are looked at, and now and then one has a pass.
+ * Waits for the steady state. A triggered reconcile is followed by a confirming one 10 s later. After that, clusters
+ * get health polls and only occasional reconciles.
  */
 export async function untilResting(stand: Stand, clusters: number): Promise<void> {
   const overMs = 12_000;
@@ -45,8 +45,8 @@ export async function untilResting(stand: Stand, clusters: number): Promise<void
 }
 
 /**
- * Passes per second of all workers while more clusters wait than they can take, one cluster after the other; for at
- * least so long and so many passes. A pass finds its cluster as wanted, so it reads and decides, and writes nothing.
+ * Reconciles per second of all workers with a saturated queue, over a minimum time and count. The clusters have
+ * converged, so reconciles read and plan but do not write.
  */
 export async function measurePasses(
   stand: Stand,
@@ -55,7 +55,7 @@ export async function measurePasses(
 ): Promise<number> {
   const stop = new AbortController();
   const feeding = keepWaiting(stand, clusters, stop.signal);
-  // The first passes of a process are slow.
+  // Warm-up: a process's first reconciles are slow.
   await sleep(2000);
   const before = await stand.passCount();
   const startedMs = performance.now();
@@ -75,7 +75,7 @@ export async function measurePasses(
   return result;
 }
 
-/** The most that wait at once, and how many are woken together. */
+/** The maximum queue length, and the trigger batch size. */
 const enoughWaiting = 400;
 const batch = 200;
 
@@ -90,7 +90,7 @@ async function keepWaiting(stand: Stand, clusters: readonly Cluster[], signal: A
         return stand.tasks.wake(key, { eventId: 'resync/bench' });
       });
       next += woken.length;
-      // Where a full machine keeps Redis from answering in time, some are not woken: others are.
+      // Some triggers may time out in Redis on an overloaded machine; the others suffice.
       await Promise.allSettled(woken);
     }
   }

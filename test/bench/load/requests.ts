@@ -6,8 +6,8 @@ import { untilResting } from './passes.ts';
 const hourMs = 3_600_000;
 
 /**
- * How many requests the Kubernetes API gets in an hour for each of so many clusters while nothing happens to them, as
- * the API itself counts them; from a shorter time, over which they are spread evenly.
+ * API requests per idle cluster and hour, from the API's own counter. Extrapolated from a shorter period, over which
+ * they are spread evenly.
  */
 export async function measureIdleRequests(
   stand: Stand,

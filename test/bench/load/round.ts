@@ -7,19 +7,19 @@ import { type Delays, measureDelays } from './delay.ts';
 import { keepUp, measurePasses, untilResting } from './passes.ts';
 import { measureIdleRequests } from './requests.ts';
 
-/** What is measured for so many clusters and workers. */
+/** The results for one cluster count and worker count. */
 export interface Round {
   clusters: number;
   workers: number;
   passesPerSecond: number;
-  /** Where each waits for its member, and a worker has but a few at once; of few clusters only. */
+  /** With slow members and low worker concurrency; measured only for small cluster counts. */
   waitingPassesPerSecond: number | undefined;
   /** For each rate of events. */
   delays: Delays[];
-  /** Processor time that one event of the highest rate took with all that came of it, in milliseconds, by part. */
+  /** Total CPU time per event at the highest rate, by component. */
   cpuMs: Map<string, number>;
   idleRequests: number;
-  /** In MiB, by process; of the workers the largest. */
+  /** In MiB, by process; for workers, the largest. */
   memory: Map<string, number>;
   connections: { redis: number; nats: number };
   load: number;
@@ -28,23 +28,23 @@ export interface Round {
 export interface RoundOptions {
   clusters: number;
   workers: number;
-  /** The rates of events, growing, and for how long each. */
+  /** The event rates, ascending, and the duration of each. */
   eventsPerSecond: readonly number[];
   eventsMs: number;
   passesMs: number;
   idleMs: number;
 }
 
-/** How long a member takes to answer where passes wait for it, and how many passes a worker then has at once. */
+/** The response time of a slow member, and the worker concurrency in that measurement. */
 export const waiting = { answerMs: 200, concurrency: 2 };
-/** So many clusters have slow members: enough for all workers, and few enough that none comes to rest meanwhile. */
+/** Enough to occupy all workers, and few enough that none reaches the steady state meanwhile. */
 const slowClusters = 48;
-/** With more, passes of all the others take the few places of a worker, and wait, too. */
+/** With more, the other clusters' reconciles would take the few worker slots and wait too. */
 const mostForWaiting = 100;
 
 /**
- * One after the other, with new workers, so that no measure disturbs another. `undefined` where so many clusters are more
- * than so few workers can look at.
+ * Runs the measurements in turn, with new workers, so that they do not interfere. `undefined` if the workers cannot
+ * keep up with polling.
  */
 export async function measureRound(
   stand: Stand,
@@ -63,7 +63,7 @@ export async function measureRound(
   progress('passes');
   await stand.startWorkers(workers);
   if (!(await keepUp(stand, count))) return undefined;
-  // Each cluster has one, so that whatever a worker keeps of a cluster, it keeps.
+  // Reconcile every cluster once, so that workers hold all their per-cluster memory.
   const passesPerSecond = await measurePasses(stand, clusters, {
     atLeastMs: passesMs,
     atLeastPasses: count,

@@ -22,7 +22,7 @@ const rowOf =
       note,
     );
 
-/** The rounds of one number of clusters side by side, with what is wanted. */
+/** The rounds of one cluster count side by side, with the targets. */
 export function tableOf(rounds: readonly Round[]): string[] {
   const row = rowOf(rounds);
   const parts = [...new Set(rounds.flatMap(({ memory }) => [...memory.keys()]))];
@@ -52,7 +52,7 @@ export function tableOf(rounds: readonly Round[]): string[] {
   ];
 }
 
-/** How passes that wait scale with workers, where that was measured. */
+/** How I/O-bound reconciles scale with workers, if measured. */
 function waitingOf(rounds: readonly Round[]): string[] {
   const [least] = rounds;
   if (least?.waitingPassesPerSecond === undefined) return [];

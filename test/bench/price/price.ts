@@ -18,7 +18,7 @@ type Log = (line: string) => void;
 const notOurs = ['sandbox', 'members', 'bench'];
 const servers = ['nats-server', 'redis-server'];
 
-/** How often the chart has the kubelet ask each service, in milliseconds. */
+/** The chart's probe periods. */
 const probeMs = {
   small: { '/livez': 10_000, '/readyz': 10_000 },
   replicated: { '/livez': 10_000, '/readyz': 5000 },
@@ -26,11 +26,11 @@ const probeMs = {
 
 const workerCounts = { small: 1, replicated: 2 };
 
-/** As the chart has it. The stand by itself takes no samples of usage. */
+/** As in the chart. The stand does not sample usage by default. */
 const settings = { ALL_ENGINES: 'yes', QUORATE_USAGE_MS: '900000' };
 
 const events = { events: 2000, perSecond: 100 };
-/** A few collections of garbage decide the p99 of one. */
+/** A few garbage collections decide the p99 of a single round. */
 const rounds = 3;
 
 /** A Quorate of its own for each size and number of clusters. */
@@ -42,8 +42,8 @@ interface Case {
 }
 
 /**
- * What Quorate costs at rest in each size with each number of clusters, and with the largest what an event costs. All rest side
- * by side, so that it takes the time of one. Whatever keeps the machine busy is done for one at a time.
+ * Idle usage for each size and cluster count, and the cost of an event at the largest count. The idle measurements run
+ * in parallel to save time; CPU-heavy ones run one at a time.
  */
 export async function measurePrice(options: {
   programs: ProgramPaths;
@@ -63,11 +63,11 @@ export async function measurePrice(options: {
 
   const largest = cases.filter(({ count }) => count === Math.max(...counts));
   for (const each of cases) if (!largest.includes(each)) await each.stop();
-  // Looks at a thousand clusters take a tenth of a core, which those who wait for their turn leave to who has it.
+  // Polling a thousand clusters takes a tenth of a core, so stop the cases that are not being measured.
   for (const { stand } of largest) await stand.startWorkers(0);
   for (const { size, count, stand, stop } of largest) {
     await stand.startWorkers(workerCounts[size]);
-    // An operator is ready before its watches stand, and of what changes until then it tells only the end.
+    // An operator is ready before its watches are established, and coalesces the changes until then.
     await untilResting(stand, count);
     log(`\n${size}, ${count} clusters, ${events.perSecond} events a second`);
     await measureEvents(stand, count, log);
@@ -117,7 +117,7 @@ async function measureRest(cases: readonly Case[], overMs: number): Promise<stri
 
 async function measureEvents(stand: Stand, count: number, log: Log): Promise<void> {
   const clusters = Array.from({ length: count }, (_, index) => clusterOf(index));
-  // The first passes of a process are slow.
+  // Warm-up: a process's first reconciles are slow.
   await measureDelays(stand, clusters, events);
   for (let round = 0; round < rounds; round++) {
     await untilResting(stand, count);
@@ -144,7 +144,7 @@ async function costOf<Result>(stand: Stand, work: () => Promise<Result>) {
   return { result, cpuMs: spent(), passes: (await stand.passCount()) - passesBefore };
 }
 
-/** Tells the processor time of each part from now on, in milliseconds. */
+/** The returned function gives each component's CPU milliseconds since this call. */
 function startCounting(stand: Stand): () => Map<string, number> {
   const before = cpuOf(stand);
   return () =>
@@ -161,7 +161,7 @@ function memoryOf(stand: Stand, mibOf: (pid: number | undefined) => number): Map
   return memory;
 }
 
-/** All that is Quorate's, what of it the services take, and each part. */
+/** Quorate's total, the services' share, and each component. */
 function line(title: string, byPart: Map<string, number>, digits = 1): string {
   const ours = [...byPart].filter(([part]) => !notOurs.includes(part));
   const sum = (parts: typeof ours) => parts.reduce((all, [, value]) => all + value, 0).toFixed(digits);

@@ -6,8 +6,8 @@ import { containerIdOf, type Node } from './node.ts';
 export const agentImage = 'docker.io/library/redis:8.0.2';
 
 /**
- * The nodes of any Kubernetes that admits privileged pods: a pod on each node where something is asked for, in the
- * namespace of the kubeconfig, sees the processes of all containers there.
+ * Node access on any Kubernetes that admits privileged pods. An agent pod, started on demand per node in the
+ * kubeconfig's namespace, sees the processes of all containers there.
  */
 export function agentNode(kubectl: Kubectl): Node {
   const agents = new Map<string, Promise<string>>();
@@ -19,12 +19,12 @@ export function agentNode(kubectl: Kubectl): Node {
     return name;
   }
 
-  /** Runs shell commands on a node, with the numbers of the processes of these pods there in `$pids`. */
+  /** Runs shell commands on a node, with the PIDs of these pods in `$pids`. */
   async function onNode(nodeName: string, pods: readonly KubeObject[], commands: string): Promise<string> {
     const agent = agents.get(nodeName) ?? agentOn(nodeName);
     agents.set(nodeName, agent);
     const ids = pods.map((pod) => `-e ${containerIdOf(pod).replace(/^\w+:\/\//, '')}`).join(' ');
-    // The control group of a process names its container (cgroups(7)), whatever runs the containers.
+    // With any container runtime, a process's cgroup names its container (cgroups(7)).
     const find = `pids=$(grep -ls ${ids} /proc/[0-9]*/cgroup | cut -d/ -f3)`;
     return kubectl.run('exec', await agent, '--', 'sh', '-c', `${find}; ${commands}`);
   }
@@ -32,7 +32,7 @@ export function agentNode(kubectl: Kubectl): Node {
   return {
     async signal(pods, signal) {
       const byNode = [...Map.groupBy(pods, nodeNameOf)];
-      // The shell's own kill says which process has just ended by itself, and goes on with the others.
+      // The builtin kill reports a process that has just exited, and continues with the rest.
       const commands = `kill -s ${signal.replace('SIG', '')} $pids; echo $pids | wc -w`;
       const counts = await Promise.all(byNode.map(([name, there]) => onNode(name, there, commands)));
       return counts.map(Number).reduce((sum, count) => sum + count, 0);
@@ -51,7 +51,7 @@ export function agentNode(kubectl: Kubectl): Node {
           'COMMIT',
         ];
         const restore = 'nsenter --net=/proc/$pid/ns/net chroot /node iptables-restore --noflush';
-        // The node's own program, in the network of the pod. Any of its processes may just have ended.
+        // Runs the node's binary in the pod's network namespace. Any of the processes may have just exited.
         const commands = `for pid in $pids; do echo '${rules.join('\n')}' | ${restore} && exit; done; exit 1`;
         await onNode(nodeNameOf(pod), [pod], commands);
       };
@@ -78,7 +78,7 @@ function agentPod(name: string, nodeName: string): object {
         {
           name: 'agent',
           image: agentImage,
-          // Ends with its pod at once, which `sleep` as a first process would not.
+          // Exits on SIGTERM, which `sleep` as PID 1 would not.
           command: ['sh', '-c', 'trap exit TERM; sleep infinity & wait'],
           securityContext: { privileged: true, runAsUser: 0 },
           volumeMounts: [{ name: 'node', mountPath: '/node', readOnly: true }],

@@ -1,10 +1,10 @@
-/** What test files run on: a Kubernetes and a Quorate that looks after all of it. */
+/** The test environment: a Kubernetes cluster and a Quorate that manages all its namespaces. */
 export type Bench = SandboxBench | RealBench;
 
 export interface SandboxBench {
   kubernetes: 'sandbox';
   kubeconfig: string;
-  /** Quorate runs as processes of this machine. */
+  /** Quorate runs as local processes. */
   natsUrl: string;
   redisUrl: string;
   processes: { name: string; logPath: string }[];
@@ -24,7 +24,7 @@ export interface RealBench {
 
 const benchVariable = 'QUORATE_E2E_BENCH';
 
-/** What `npm run e2e` has started for all test files. A file that is run without it starts its own. */
+/** The shared environment that `npm run e2e` started. A file that is run directly starts its own. */
 export function readBench(): Bench | undefined {
   const text = process.env[benchVariable];
   return text === undefined ? undefined : (JSON.parse(text) as Bench);
@@ -34,17 +34,16 @@ export function writeBench(bench: Bench): void {
   process.env[benchVariable] = JSON.stringify(bench);
 }
 
-/** That of a stage of a test that only a real Kubernetes can judge. */
+/** For tests that need a real Kubernetes. */
 export function realBenchOf({ bench }: { bench: Bench }): RealBench {
   if (bench.kubernetes === 'sandbox')
     throw new Error('this needs a real Kubernetes: see npm run e2e -- --help');
   return bench;
 }
 
-/** Set by `npm run e2e`: names one run of all test files, so that it takes away what it made and nothing else. */
+/** The run id, set by `npm run e2e` so that it cleans up only what it created. */
 export const runVariable = 'QUORATE_E2E_RUN';
 
-/** The labels of every namespace that tests make. */
 export const testNamespaceLabels = (environment: Record<string, string | undefined> = process.env) => ({
   'quorate.io/e2e': environment[runVariable] ?? 'one-file',
 });

@@ -27,7 +27,7 @@ export async function clusterOperator(kubectl: Kubectl, namespace: string): Prom
     return `${server}://${clusterIP}:${ports[0]?.port}`;
   };
 
-  /** `undefined` of a pod that has gone by now. */
+  /** `undefined` if the pod is gone. */
   async function logOf(pod: KubeObject): Promise<string | undefined> {
     try {
       return await kubectl.run('logs', ...here, pod.metadata.name, '--tail=-1');

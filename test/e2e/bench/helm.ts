@@ -4,10 +4,9 @@ import type { Bench } from './bench.ts';
 
 const run = promisify(execFile);
 
-/** The name of the release by which the tests install Quorate. */
 export const releaseName = 'quorate';
 
-/** Helm, for the Kubernetes of one kubeconfig. Returns what it printed; throws an error with what it said. */
+/** Runs Helm with one kubeconfig. Returns stdout; throws with Helm's error output. */
 export type Helm = (...args: string[]) => Promise<string>;
 
 export function createHelm(program: string, kubeconfigPath: string): Helm {
@@ -17,5 +16,4 @@ export function createHelm(program: string, kubeconfigPath: string): Helm {
   };
 }
 
-/** Helm for the Kubernetes of a bench. */
 export const helmOf = ({ kubeconfig }: Bench): Helm => createHelm(process.env['HELM'] ?? 'helm', kubeconfig);

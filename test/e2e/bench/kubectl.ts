@@ -6,14 +6,14 @@ import type { KubeObject } from '../../../libs/kube/object.ts';
 
 const run = promisify(execFile);
 
-/** kubectl, to speak to one Kubernetes as a person would. */
+/** kubectl, bound to one kubeconfig. */
 export interface Kubectl {
   readonly kubeconfigPath: string;
-  /** Runs it and returns what it printed; throws an error with what it said (`stderr`) when it fails. */
+  /** Returns stdout; on failure throws an error with `stderr`. */
   run(...args: string[]): Promise<string>;
-  /** Runs one of its verbs that take a file, e.g. `apply`, with this manifest. */
+  /** Passes the manifest to a verb that takes a file, e.g. `apply`. */
   feed(verb: string, manifest: object, ...args: string[]): Promise<string>;
-  /** `undefined` where there is none. */
+  /** `undefined` if not found. */
   get(kind: string, name: string, ...args: string[]): Promise<KubeObject | undefined>;
   list(kind: string, ...args: string[]): Promise<KubeObject[]>;
 }
@@ -44,7 +44,7 @@ export function createKubectl(program: string, kubeconfigPath: string): Kubectl 
   };
 }
 
-/** Writes a copy of a kubeconfig, its present context alone, whose namespace is the given one. */
+/** Copies the current context of a kubeconfig, with the given default namespace. */
 export async function copyKubeconfig(from: Kubectl, namespace: string, path: string): Promise<void> {
   const text = await from.run('config', 'view', '--raw', '--flatten', '--minify', '-o', 'yaml');
   const config = parse(text) as { contexts: { context: { namespace?: string } }[] };

@@ -9,7 +9,7 @@ const names: Record<Service, RegExp> = {
   observer: /^observer$/,
 };
 
-/** Quorate as processes of this machine. */
+/** Quorate as local processes. */
 export function machineOperator({ natsUrl, redisUrl, processes }: SandboxBench): Operator {
   const logs = async (service: Service) => {
     const read = processes

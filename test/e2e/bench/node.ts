@@ -3,17 +3,20 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { KubeObject } from '../../../libs/kube/object.ts';
 
-/** What happens to a pod on its node, behind the back of Kubernetes. */
+/** Injects faults into a pod from its node, bypassing Kubernetes. */
 export interface Node {
   /** Sends a signal to the processes of the pods' first containers; returns how many there were. */
   signal(pods: readonly KubeObject[], signal: NodeJS.Signals): Promise<number>;
-  /** Removes everything below a folder, as the pod's first container sees it. It need not be able to run. */
+  /** Empties a folder of the pod's first container, even if the container cannot run. */
   empty(pod: KubeObject, folder: string): Promise<void>;
-  /** Drops all packets to and from the pod, until what it answers is called. The node needs `iptables`; the sandbox cannot. */
+  /**
+   * Drops all packets to and from the pod until the returned function is called. Needs `iptables` on the node; not
+   * supported in the sandbox.
+   */
   cutOff(pod: KubeObject): Promise<() => Promise<void>>;
 }
 
-/** The id of the pod's first container, e.g. `containerd://0123`; throws where it has none. */
+/** The id of the pod's first container, e.g. `containerd://0123`; throws if it has none. */
 export function containerIdOf(pod: KubeObject): string {
   const status = pod['status'] as { containerStatuses?: { containerID?: string }[] } | undefined;
   const id = status?.containerStatuses?.[0]?.containerID;
@@ -21,10 +24,10 @@ export function containerIdOf(pod: KubeObject): string {
   return id;
 }
 
-/** The sandbox's node is this machine, and the id of a container its process. */
+/** In the sandbox, the node is this machine and a container id is a PID. */
 export const sandboxNode: Node = {
   async signal(pods, signal) {
-    // A container ends with its first process, but its other processes do not stop with it.
+    // A container exits with its main process, but SIGSTOP does not reach the other processes.
     const isForAll = signal === 'SIGSTOP' || signal === 'SIGCONT';
     const pids = pods.map(processOf).flatMap((pid) => (isForAll ? familyOf(pid) : pid));
     return pids.filter((pid) => isSent(pid, signal)).length;
@@ -46,7 +49,7 @@ function familyOf(pid: number): number[] {
   }
 }
 
-/** Whether there was such a process: one that has just ended is still named by the status of its pod. */
+/** Whether the process existed: the pod status may still name one that has just exited. */
 function isSent(pid: number, signal: NodeJS.Signals): boolean {
   try {
     return process.kill(pid, signal);
@@ -56,7 +59,7 @@ function isSent(pid: number, signal: NodeJS.Signals): boolean {
   }
 }
 
-/** The number of the process of the pod’s first container on this machine; throws where it has none. */
+/** The local PID of the pod's first container; throws if it has none. */
 export function processOf(pod: KubeObject): number {
   const id = containerIdOf(pod);
   const pid = Number(/^sandbox:\/\/(\d+)$/.exec(id)?.[1]);

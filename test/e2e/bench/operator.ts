@@ -8,18 +8,17 @@ export interface ServiceLine {
   [field: string]: unknown;
 }
 
-/** Quorate itself, wherever it runs: on this machine or in the cluster. All test files use it, so none may break it. */
+/** The Quorate under test, local or in the cluster. All test files share it, so none may break it. */
 export interface Operator {
   readonly natsUrl: string;
   /** All that its Redis holds, as text. */
   dumpRedis(): Promise<string>;
-  /** Where the service's processes tell their metrics. */
   metricsUrls(service: Service): Promise<string[]>;
-  /** What the service's processes have logged, by the name of each that runs. */
+  /** The logs of the service's running processes, by process name. */
   logs(service: Service): Promise<Map<string, ServiceLine[]>>;
 }
 
-/** The lines of a JSON log; a last one that is not whole yet is left out. */
+/** Parses a JSON log, skipping an incomplete last line. */
 export function parseLog(text: string): ServiceLine[] {
   const end = text.lastIndexOf('\n');
   const lines = text.slice(0, end + 1).split('\n');

@@ -7,7 +7,7 @@ import type { Kubectl } from './kubectl.ts';
 
 const port = 6379;
 
-/** Throws where this machine does not reach pods by their addresses, which the tests' clients have to. */
+/** The tests' clients need a route from this machine to pod IPs. */
 export async function assertPodsReachable(kubectl: Kubectl): Promise<void> {
   const namespace = `e2e-reachable-${randomBytes(2).toString('hex')}`;
   const here = ['--namespace', namespace];
@@ -55,7 +55,7 @@ function accepts(host: string): Promise<boolean> {
     };
     socket.setTimeout(1_000, () => finish(false));
     socket.once('connect', () => finish(true));
-    // No way there, or nothing listens yet: the caller asks again for a while.
+    // No route, or nothing listens yet. The caller retries.
     socket.once('error', () => finish(false));
   });
 }

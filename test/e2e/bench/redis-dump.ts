@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis';
 
-/** Every key of a Redis with all that is in it, whatever its type. */
+/** Dumps every key and its value, whatever the type. */
 export async function dumpRedis(url: string): Promise<string> {
   const client = new Redis(url);
   try {

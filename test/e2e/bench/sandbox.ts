@@ -20,13 +20,13 @@ import type { SandboxBench } from './bench.ts';
 
 export interface Sandbox {
   bench: SandboxBench;
-  /** Ends all of it, and removes what it has written. */
+  /** Stops everything and removes its files. */
   stop(): Promise<void>;
 }
 
 export const allServers = [etcd, redis, postgres, mysql, mongodb, zookeeper, kafka, cassandra, nats];
 
-/** Starts a sandbox and Quorate for it on this machine. It offers each of these databases in two versions, to upgrade. */
+/** Starts a local sandbox and Quorate. Each database is available in two versions, for upgrade tests. */
 export async function startSandbox(servers: Servers[] = allServers): Promise<Sandbox> {
   const { paths, missing } = await findPrograms(programsNeeded({ kube: false, nats: false, redis: false }));
   if (missing.length > 0)
@@ -38,7 +38,7 @@ export async function startSandbox(servers: Servers[] = allServers): Promise<San
     const stack = await startStack({
       dir: join(dir, 'run'),
       programs: paths,
-      // With ports for metrics, which are searched for secrets.
+      // Enables the metrics ports, which are searched for leaked secrets.
       environment: { ...environment, QUORATE_HTTP_PORT: '0' },
       images: withDefaults(await everyImage(servers)),
     });
@@ -55,7 +55,7 @@ export async function startSandbox(servers: Servers[] = allServers): Promise<San
   }
 }
 
-/** Where no package has the default version of a database, its tag holds the newest that there is. */
+/** If no package has a database's default version, its tag maps to the newest available one. */
 function withDefaults(images: Images): Images {
   const aliases = (['etcd', 'redis', 'nats'] as const).flatMap((name) => {
     const newest = Object.entries(images).findLast(([reference]) => reference.startsWith(`${name}:`));
@@ -64,7 +64,7 @@ function withDefaults(images: Images): Images {
   return { ...Object.fromEntries(aliases), ...images };
 }
 
-/** How to reach a Quorate of this machine from anywhere on it. */
+/** Connection details of a local Quorate, for other local processes. */
 export const benchOf = ({ kubeconfigPath, natsUrl, redisUrl, processes }: Stack): SandboxBench => ({
   kubernetes: 'sandbox',
   kubeconfig: kubeconfigPath,

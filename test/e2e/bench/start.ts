@@ -13,23 +13,23 @@ import { type Node, sandboxNode } from './node.ts';
 import type { Operator } from './operator.ts';
 import { startSandbox } from './sandbox.ts';
 
-/** What a bench gives to one test file. */
+/** One test file's share of the environment. */
 export interface Place {
   bench: Bench;
-  /** Works in the namespace. */
+  /** Defaults to the namespace. */
   kubectl: Kubectl;
   namespace: string;
-  /** The example of the README, in the version that all tests use: who has images has no older one. */
+  /** The README's example, with the version that all tests use: older images are not available. */
   exampleFile: string;
   operator: Operator;
   node: Node;
-  /** Takes away all that was made, the namespace included. */
+  /** Deletes everything that was created, including the namespace. */
   end(): Promise<void>;
 }
 
 type Ends = (() => Promise<unknown>)[];
 
-/** Makes a namespace on the bench, or on a sandbox of its own with these servers. Leaves nothing behind where it fails. */
+/** Creates a namespace in the shared environment, or in a new sandbox with these servers. Cleans up on failure. */
 export async function startPlace(
   given: Bench | undefined,
   namespace: string,
@@ -69,7 +69,7 @@ async function enter(bench: Bench, namespace: string, ends: Ends): Promise<Omit<
   const place = { bench, namespace, kubectl, exampleFile };
   if (bench.kubernetes === 'sandbox')
     return { ...place, node: sandboxNode, operator: machineOperator(bench) };
-  // Before it has that, Kubernetes refuses all pods there.
+  // Kubernetes rejects pods until the service account exists.
   await until(`${namespace} has its service account`, () => kubectl.get('serviceaccount', 'default'));
   const operator = await clusterOperator(kubectl, bench.operatorNamespace);
   return { ...place, node: agentNode(kubectl), operator };
@@ -80,7 +80,7 @@ const namespaceOf = (name: string) => ({
   kind: 'Namespace',
   metadata: {
     name,
-    // The pods that reach into nodes are privileged.
+    // The node agents are privileged.
     labels: { ...testNamespaceLabels(), 'pod-security.kubernetes.io/enforce': 'privileged' },
   },
 });

@@ -4,8 +4,8 @@ import { parse } from 'yaml';
 import type { Stage } from '../stage.ts';
 
 /**
- * The files beside this one have the fields and values of the examples of the archived coreos etcd-operator, and no others. This creates
- * one as its guides say: with something in the place of each `<placeholder>`.
+ * The files in this folder have exactly the fields and values of the archived coreos etcd-operator's examples. Creates
+ * one as its guides describe, filling in each `<placeholder>`.
  */
 export async function createExample(
   stage: Stage,

@@ -37,7 +37,7 @@ export function chosenLives(named = process.env['LIFE']?.split(',')): [string, L
   );
 }
 
-/** The same life on the version whose image the gate has. */
+/** The same lifecycle on the version whose image the CI gate has. */
 export const inGate = (life: Life): Life => ({
   ...life,
   spec: mergePatch(life.spec, life.inGate ?? life.upgrade.spec) as object,

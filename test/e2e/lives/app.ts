@@ -6,7 +6,7 @@ import type { Life } from './life.ts';
 import { newer, older } from './redis.ts';
 import { readKeys } from './redis-keys.ts';
 
-/** Any program: here single servers of Redis, each with data of its own. */
+/** Any program would do. This uses standalone Redis servers, each with its own data. */
 export const appLife: Life = {
   engine: 'app',
   spec: {
@@ -15,11 +15,11 @@ export const appLife: Life = {
     command: [
       ...['redis-server', '--port', '8080', '--bind', '0.0.0.0', '--protected-mode', 'no'],
       ...['--dir', '/data', '--appendonly', 'yes', '--appendfsync', 'always'],
-      // Else what redis-cli writes ends in a mark, which is no part of the data.
+      // Otherwise the output of redis-cli ends in an EOF marker that is not part of the data.
       ...['--repl-diskless-sync', 'no'],
     ],
     save: ['redis-cli', '-h', '$(MEMBER)', '-p', '8080', '--rdb', '-'],
-    // Redis takes a file of this name for its log, which may begin with a snapshot.
+    // Redis loads this file as its AOF, which may start with an RDB preamble.
     load: ['sh', '-c', 'cat >appendonly.aof'],
     ports: { client: 8080 },
     storage: { size: '1Gi' },
@@ -52,7 +52,7 @@ function connectServer(endpoint: string, { timeoutMs }: { timeoutMs: number }): 
     retryStrategy: () => null,
     maxRetriesPerRequest: 0,
   });
-  // Each call tells its own failure.
+  // Each call reports its own error.
   redis.on('error', () => undefined);
   return {
     put: (key, value) => redis.set(key, value),

@@ -30,7 +30,7 @@ const secretWith = (name: string, password: string): KubeObject => ({
 
 const [secret, ofReports] = ['cassandra-life', 'cassandra-reports'];
 let password = 'known to the test';
-/** That of Quorate's own user, who alone may read settings. */
+/** For Quorate's own user, the only one that may read settings. */
 let ownPassword = '';
 
 /** Shorter waits for gossip, and less CPU for the JIT compiler and bcrypt. */
@@ -95,7 +95,7 @@ export const cassandraLife: Life = {
   },
 };
 
-/** By Cassandra's own word: one member names the racks of the others, and its pod its own. */
+/** Asks Cassandra: one member reports the racks of its peers, and its pod reports its own. */
 function hasRacks(wanted: string) {
   return async ({ seen, name, pods, until }: Living): Promise<void> => {
     await until(`members are in the racks ${wanted}`, () => {
@@ -108,7 +108,7 @@ function hasRacks(wanted: string) {
   };
 }
 
-/** Nobody comes with the password that Cassandra begins with, and another one is taken while clients write. */
+/** The default password is rejected, and the password is rotated while clients write. */
 async function hasPasswords({ seen, until, pods, rests }: Living): Promise<void> {
   const [endpoint = ''] = addressesOf(pods().slice(-1), cassandraLife.port);
   const { hostname, port } = new URL(`tcp://${endpoint}`);
@@ -135,7 +135,7 @@ async function hasPasswords({ seen, until, pods, rests }: Living): Promise<void>
   assert.deepEqual(uidsOf(pods()), uids);
 }
 
-/** Much more often than anybody would want it. */
+/** Uses a far shorter repair interval than production would. */
 async function isRepaired({ patch, until, resource, pods, rests }: Living): Promise<void> {
   await patch({ repairEvery: '1m' });
   const told = () => conditionOf(resource(), 'Repaired')?.message ?? '';
@@ -144,7 +144,7 @@ async function isRepaired({ patch, until, resource, pods, rests }: Living): Prom
   await rests(pods().length);
 }
 
-/** Nobody leaves whose copies the others cannot take. */
+/** No member is decommissioned if the others cannot take its replicas. */
 async function keepsCopies({ patch, until, resource, rests }: Living): Promise<void> {
   await patch({ members: 2 });
   const told = () => conditionOf(resource(), 'Blocked')?.message ?? '';
@@ -153,7 +153,7 @@ async function keepsCopies({ patch, until, resource, rests }: Living): Promise<v
   await rests(3);
 }
 
-/** Asks a member as Quorate does, again while it is too busy to answer. Answers the rows of the last statement. */
+/** Queries a member as Quorate does, retrying while it is busy. Returns the rows of the last statement. */
 export const askerOf =
   ({ seen, name, pod, readBinding, trusted }: Living) =>
   async (member: string, ...asked: string[]): Promise<Value[][]> => {
@@ -176,7 +176,7 @@ const statements = [
   'CREATE TABLE IF NOT EXISTS life.kept (key text PRIMARY KEY, value text)',
 ];
 
-/** To one member alone, which asks most of those that have copies. */
+/** Connects to a single coordinator, which asks a quorum of replicas. */
 function connectMember(
   endpoint: string,
   { timeoutMs, tls }: { timeoutMs: number; tls?: TrustedName | undefined },

@@ -5,7 +5,7 @@ import { conditionOf } from '../stage.ts';
 import { isReady } from '../watched.ts';
 import { addressesOf, type Living, uidsOf } from './living.ts';
 
-/** Of the Backup and its Restore, the restored cluster, and the PVC that holds the backup. */
+/** The names of the Backup and its Restore, the restored cluster, and the backup's PVC. */
 export const backupNames = (name: string) => ({
   backup: `${name}-kept`,
   again: `${name}-again`,
@@ -19,7 +19,7 @@ interface Copy {
   verify(): Promise<void>;
 }
 
-/** A backup that is complete. */
+/** A completed backup. */
 export interface Taken {
   /** Restores it into a new cluster. */
   restore(): Promise<Copy>;
@@ -33,7 +33,10 @@ export const createBackupClaim = ({ seen, name }: Living): Promise<string> =>
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
   });
 
-/** Backs the cluster up while clients write. With `isContinuous`, its spec has done that, and it is restored to this moment (PITR). */
+/**
+ * Backs the cluster up while clients write. With `isContinuous`, uses the continuous backup from the spec and restores
+ * to the current time (PITR).
+ */
 export async function backUp(living: Living, isContinuous = false): Promise<Taken> {
   const { life, seen, name, writers, until } = living;
   const { backup, again, claim } = backupNames(name);
@@ -46,7 +49,7 @@ export async function backUp(living: Living, isContinuous = false): Promise<Take
   else await createBackupClaim(living);
   const promised = [...writers].map(([member, writer]) => ({ member, verify: writer.remember() }));
   const cluster = { kind: engineOf(life.engine)?.resource.kind, name };
-  // The binlog has whole seconds.
+  // Binlog timestamps have a resolution of one second.
   const source = isContinuous ? { of: cluster, at: new Date(Date.now() + 2000).toISOString() } : { backup };
   if (!isContinuous) await complete('Backup', { cluster, to: { claim: { name: claim } } });
   return {
@@ -95,7 +98,7 @@ export async function becomesAnother(living: Living): Promise<void> {
   await living.seen.stage.kubectl('delete', living.kind, again, '--wait=false');
 }
 
-/** Waits for a Backup or Restore. `kubectl wait` watches it, where polling would take CPU from the databases. */
+/** Waits for a Backup or Restore with `kubectl wait`, because polling would take CPU from the databases. */
 async function untilComplete(
   { seen: { stage }, until }: Pick<Living, 'seen' | 'until'>,
   kind: string,
@@ -109,7 +112,7 @@ async function untilComplete(
   });
 }
 
-/** A drill reads what it has restored, and tells how much there is. */
+/** A drill reads the restored data and reports the amount. */
 export async function isDrilled({ seen: { stage, watched }, name, until }: Living): Promise<void> {
   const { backup, claim } = backupNames(name);
   const drill = `${name}-drill`;
@@ -126,7 +129,7 @@ export async function isDrilled({ seen: { stage, watched }, name, until }: Livin
   await stage.kubectl('delete', 'pvc', claim, '--wait=false');
 }
 
-/** Members that keep their names have no place for new claims beside the old ones. */
+/** Members with fixed names cannot get new PVCs next to the old ones. */
 async function isNotReplaced(
   { seen: { stage }, until }: Living,
   { backup, again }: { backup: string; again: string },
@@ -143,7 +146,7 @@ async function isNotReplaced(
   await stage.kubectl('delete', 'restores.quorate.io', name);
 }
 
-/** The backup replaces all that the other cluster has: new members have it, and what was there is put aside. */
+/** An in-place restore: new members get the backup, and the old data is set aside. */
 async function isReplaced(
   { seen, until }: Living,
   { backup, again }: { backup: string; again: string },

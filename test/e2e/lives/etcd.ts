@@ -6,7 +6,7 @@ import type { Life } from './life.ts';
 
 const quotaBytes = 2 ** 30;
 
-/** What is true of etcd alone is told in etcd.test.ts. */
+/** etcd.test.ts covers etcd-specific behaviour. */
 export const etcdLife: Life = {
   engine: 'etcd',
   spec: {
@@ -35,7 +35,7 @@ export const etcdLife: Life = {
     connectEtcd(endpoint, { timeoutMs, tls: tls && { ...tls, certificate: '', key: '' } }),
   leader: 'leader',
   also: {
-    // The newer version says at its start what it was told.
+    // The newer version logs its settings at startup.
     async 'it is upgraded, one member after another'({ seen, leader }) {
       const log = await seen.stage.kubectl('logs', leader(), '--limit-bytes=200000');
       assert.match(log, /"auto-compaction-mode":"periodic","auto-compaction-retention":"24h0m0s"/);

@@ -7,7 +7,7 @@ import { addressesOf, type Living } from './living.ts';
 import { onPrimary } from './mysql.ts';
 import { askServer } from './redis-keys.ts';
 
-/** What only an image like the official one can show: our start scripts replace its entrypoint. By the name of the cluster. */
+/** Checks, by cluster name, that need an image like the official one: our start scripts replace its entrypoint. */
 export const imageChecks: Record<string, { title: string; run(cluster: Living): Promise<void> }> = {
   cassandra: {
     title: "it is sized by its container's limits, and restarts when it runs out of heap",
@@ -15,7 +15,7 @@ export const imageChecks: Record<string, { title: string; run(cluster: Living): 
       const member = cluster.pods().at(-1) ?? assert.fail('it has no pod');
       const { uid, command } = await serverIn(cluster, member.metadata.name, 'java');
       assert.equal(uid, '999');
-      // Of an option that is given twice, the last counts.
+      // If an option is given twice, the last one wins.
       for (const option of ['-Xmx512M', '-XX:MaxDirectMemorySize=256M', '-XX:ParallelGCThreads=3'])
         assert.equal(
           command.findLast((each) => each.startsWith(option.replace(/\d+M?$/, ''))),

@@ -14,8 +14,8 @@ import { messageOf } from '../../../libs/errors/catalogue.ts';
 import { until } from '../../support/wait.ts';
 
 /**
- * Clients of Kafka as applications have them. For each partition an idempotent producer sends 0, 1, 2, … with acks=all, each until it is
- * confirmed, and a consumer follows. So each message must have its own number as its offset: then none is lost, and none is there twice.
+ * Realistic Kafka clients. For each partition, an idempotent producer sends 0, 1, 2, … with acks=all, retrying until
+ * acknowledged, and a consumer reads along. If each message's number equals its offset, none was lost or duplicated.
  */
 
 export interface Reach {
@@ -27,7 +27,7 @@ export interface Reach {
 const [timeoutMs, betweenMs] = [3000, 100];
 const all = -1;
 
-/** Speaks to whoever leads this partition, and looks for that one again after each failure. */
+/** Sends to the partition leader, and looks it up again after each failure. */
 export function leaderOf({ members, open }: Reach, topic: string, partition: number) {
   let connection: Connection | undefined;
   let turn = 0;
@@ -59,10 +59,10 @@ export function leaderOf({ members, open }: Reach, topic: string, partition: num
   };
 }
 
-/** The messages from this offset on, as far as one answer has them, and the offset after them. */
+/** One fetch from this offset: the messages and the next offset. */
 export async function fetchFrom(connection: Connection, topic: string, partition: number, from: bigint) {
   const place = { partition, currentLeaderEpoch: -1, fetchOffset: from, lastFetchedEpoch: -1 };
-  // In this version of the protocol, it is the name that counts as its id.
+  // This protocol version identifies a topic by name.
   const asked = [{ topicId: topic, partitions: [{ ...place, partitionMaxBytes: 1 << 22 }] }];
   const { responses } = await fetchV12.api.async(connection, 500, 1, 1 << 22, 0, 0, -1, asked, [], '');
   return messagesIn(responses[0]?.partitions[0] ?? assert.fail(), from, 2n ** 62n);
@@ -104,7 +104,8 @@ export function startStream(reach: Reach, topic: string, count: number) {
       const record = { topic, partition: partition.index, value: Buffer.from(String(next)) };
       const sent = produceV9.api.async(connection, all, timeoutMs, [record], { ...producer, sequences });
       await sent.catch((error: unknown) => {
-        // After a restart a broker knows the last message alone, which may be a later one. It does not take this one twice either.
+        // After a restart a broker remembers only the last message, which may be a later one. It still rejects the
+        // duplicate.
         if (next >= partition.confirmed || !isRefusal(error, 'OUT_OF_ORDER_SEQUENCE_NUMBER')) throw error;
       });
       if (++next <= partition.confirmed) return;
@@ -112,7 +113,7 @@ export function startStream(reach: Reach, topic: string, count: number) {
       longestPauseMs = Math.max(longestPauseMs, performance.now() - confirmedAtMs);
       confirmedAtMs = performance.now();
     };
-    // As if the last answer had been lost, too: whoever leads now must know that message.
+    // Resend as if the last response had been lost too: the new leader must know that message.
     return keepAt(partition.index, send, () => {
       next = Math.max(0, partition.confirmed - 1);
     });
@@ -126,7 +127,10 @@ export function startStream(reach: Reach, topic: string, count: number) {
   ]);
 
   return {
-    /** Messages go on, the consumer gets them, and all are still there. Answers how many, and the longest pause since the last time. */
+    /**
+     * Checks that messages are still produced and consumed, and that none is lost. Returns the count and the longest
+     * pause since the last call.
+     */
     async verify(): Promise<{ messages: number; pauseMs: number }> {
       for (const partition of partitions) {
         const { index, confirmed } = partition;
@@ -153,14 +157,14 @@ export function startStream(reach: Reach, topic: string, count: number) {
   };
 }
 
-/** An open connection. `options`: with what it comes, where it needs TLS or a password. */
+/** `options` carries the TLS settings or credentials. */
 export async function openConnection(host: string, port: number, options: object = {}): Promise<Connection> {
   const connection = new Connection('test', {
     connectTimeout: timeoutMs,
     requestTimeout: 2 * timeoutMs,
     ...options,
   });
-  // Whoever waits for an answer is told.
+  // Pending requests get the error.
   connection.on('error', () => undefined);
   try {
     await connection.connect(host, port);

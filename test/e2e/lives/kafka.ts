@@ -29,18 +29,18 @@ import { addressesOf, type Living } from './living.ts';
 
 const [older = '', newer = ''] = Object.keys(servers.downloads?.lists ?? {});
 
-/** With whom clients come as soon as they come with TLS. */
+/** The user that clients authenticate as once TLS is on. */
 const writer = { name: 'writer', password: 'That of the writer' };
 const secret = 'kafka-writer';
 const sasl = { mechanism: 'SCRAM-SHA-512', username: writer.name, password: writer.password } as const;
 
 const streamed = { name: 'stream', partitions: 3 };
 
-/** What lets many members run on one machine. */
+/** Settings that let many members run on one machine. */
 export const small = {
   version: older,
   storage: { size: '1Gi' },
-  // Its default takes 128 MB in one piece.
+  // The default allocates 128 MB at once.
   config: { 'log.cleaner.dedupe.buffer.size': 4_194_304 },
   pod: {
     env: [
@@ -81,7 +81,7 @@ export const kafkaLife: Life = {
         AbortSignal.timeout(3000),
         undefined,
       )(ports.client, async (connection, kafka) => {
-        // A broker tells its own settings alone, and refuses the numbers of the others.
+        // A broker describes only its own config and rejects other broker ids.
         const { brokers } = await metadataV12.api.async(connection, [], false, false);
         const asked = brokers.map(({ nodeId }) =>
           settingsOf(connection, kafka, [
@@ -127,7 +127,7 @@ export const membersOf = (pods: KubeObject[]): Map<number, string> =>
       ),
   );
 
-/** What brokers have told the last pass that heard them. */
+/** The brokers' status from the last reconcile that reached them. */
 export function brokersFactOf({ seen, name }: Living): BrokersFact | undefined {
   const told = ({ facts }: Decision) =>
     Object.values((facts as KafkaFacts | undefined)?.members ?? {}).flatMap(
@@ -156,7 +156,7 @@ function streamOf({ pods, trusted }: Living) {
   };
 }
 
-/** They wait until their time has come. After that the version of before is refused. */
+/** Features are upgraded only after their delay. From then on, a downgrade is refused. */
 async function hasFeaturesLast(living: Living): Promise<void> {
   const { patch, until, resource, rests } = living;
   const held = () => Object.keys(brokersFactOf(living)?.held ?? {});
@@ -172,7 +172,7 @@ async function hasFeaturesLast(living: Living): Promise<void> {
   await rests(3);
 }
 
-/** Clients that come from outside are sent to the names there, at whichever member they begin. */
+/** External clients get the external advertised names, whichever member they bootstrap from. */
 async function sendsOutside({ seen, name, pods, until, trusted }: Living): Promise<void> {
   const wanted = pods().map(({ metadata }) => `${metadata.name}.kafka.example:${externalPort}`);
   const services = seen.watched
@@ -181,7 +181,7 @@ async function sendsOutside({ seen, name, pods, until, trusted }: Living): Promi
   assert.equal(services.length, 1 + wanted.length);
   for (const { metadata, spec } of services as (KubeObject & { spec: { clusterIP: string } })[])
     await until(`${metadata.name} sends clients to ${wanted}`, async () => {
-      // A service may be there before it leads anywhere.
+      // A Service may exist before it has endpoints.
       const told = await brokersAt(spec.clusterIP, trusted()).catch(() => []);
       return told.sort().join() === wanted.sort().join();
     });
@@ -202,7 +202,7 @@ async function brokersAt(host: string, tls: TrustedName | undefined): Promise<st
   }
 }
 
-/** The topic of the spec is as that has it. */
+/** The topic matches the spec. */
 function hasPartitions(wanted: number) {
   return async ({ until, pods }: Living): Promise<void> => {
     await until(`there are ${wanted} partitions`, async () => {
@@ -219,7 +219,7 @@ const topic = 'kept';
 const all = -1;
 const wanted = { name: topic, numPartitions: 1, replicationFactor: 3, assignments: [], configs: [] };
 
-/** To one member alone, since the names of the others lead nowhere from here. Only the one that leads the partition takes writes. */
+/** Connects to one member, because the other names do not resolve here. Only the partition leader accepts writes. */
 function connectMember(
   endpoint: string,
   { timeoutMs, tls }: { timeoutMs: number; tls?: TrustedName | undefined },
@@ -232,7 +232,7 @@ function connectMember(
     ...tlsOptions(tls),
     ...(tls && { sasl }),
   });
-  // Whoever waits for an answer is told.
+  // Pending requests get the error.
   connection.on('error', () => undefined);
   let opened: Promise<unknown> | undefined;
 
@@ -252,13 +252,13 @@ function connectMember(
     put: write,
     delete: (key) => write(key, ''),
     async range(prefix) {
-      // Another member may answer, too, and not have all.
+      // A follower may also respond, with incomplete data.
       await write('read', '');
       const kept = new Map<string, string>();
       for (let offset = 0n, end = 1n; offset < end; ) {
         const partition = { partition: 0, currentLeaderEpoch: -1, fetchOffset: offset, lastFetchedEpoch: -1 };
         const partitions = [{ ...partition, partitionMaxBytes: 1 << 24 }];
-        // In this version of the protocol, it is the name that counts as its id.
+        // This protocol version identifies a topic by name.
         const asked = [{ topicId: topic, partitions }];
         const { responses } = await fetchV12.api.async(connection, 0, 1, 1 << 24, 0, 0, -1, asked, [], '');
         const found = responses[0]?.partitions[0];

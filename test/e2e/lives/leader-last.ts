@@ -3,7 +3,7 @@ import { engineOf } from '../../../libs/engines/index.ts';
 import type { Facts } from '../../../libs/members/facts/facts.ts';
 import type { Living } from './living.ts';
 
-/** In the upgrade, no member was restarted while it led and another one still ran the version of before. */
+/** During the upgrade, no leader was restarted while another member still ran the old version. */
 export function hadLeaderLast({ seen, name, life }: Living): void {
   const restarts = seen.watched.decisions(name).flatMap(({ facts, plan, steps }) => {
     const step = steps.find(

@@ -18,50 +18,50 @@ import { isHadBack } from './undo.ts';
 import { hasUsers, type User } from './users.ts';
 
 /**
- * The life of a cluster on real servers, the same chapters for every engine. Clients write all the time. After each
- * chapter the cluster is whole again, and no write that was acknowledged is missing.
+ * The lifecycle test on real servers, with the same phases for every engine. Clients write continuously. After each
+ * phase the cluster is healthy again, and no acknowledged write is missing.
  */
 
-/** What the chapters have to know of an engine. */
+/** What the phases need to know about an engine. */
 export interface Life {
   engine: string;
-  /** What has to be there before. */
+  /** Objects to create first. */
   needs?: KubeObject[];
-  /** What it is created with, and how many members that makes. */
+  /** The initial spec and its member count. */
   spec: object;
   members: number;
-  /** What makes it larger, and how many members there are then; what makes it as small as before. */
+  /** The scale-out patch, the resulting member count, and the scale-in patch. */
   growth: { spec: object; members: number; back: object };
-  /** What makes it run another version, which stands in its members' image. */
+  /** The upgrade patch, and the version expected in the members' image. */
   upgrade: { spec: object; version: string };
-  /** What selects the version that the smoke test runs, if that is not the one of `upgrade`. */
+  /** Selects the smoke test's version, if it differs from that of `upgrade`. */
   inGate?: object;
   /** Other settings for its `spec.config`. */
   configChange?: ConfigChange;
-  /** Each start of a member takes long. So its pods get another setting together with the version. */
+  /** Members start slowly, so the pod setting is changed together with the version. */
   isSlow?: true;
-  /** How many services it has; two, if absent. */
+  /** The number of Services; two by default. */
   services?(members: number, spec: object): number;
-  /** Where clients come to, and how they write and read. */
+  /** The client port. */
   port: number;
   connect(endpoint: string, options: { timeoutMs: number; tls?: TrustedName | undefined }): Store;
-  /** A client that is served also while no replica is left, where that of `connect` waits for one. Its writes may be lost. */
+  /** A client that works without any replica, if that of `connect` waits for one. Its writes may be lost. */
   connectAlone?: Life['connect'];
-  /** Its members speak TLS where its spec asks for that with `tls: {}`. */
+  /** The engine supports `tls: {}`. */
   hasTls?: true;
-  /** What its spec gets together with that. */
+  /** Added to the spec when TLS is enabled. */
   withTls?: object;
-  /** Changes something in the database of a user, where its spec can have users; rejects if that may not come. */
+  /** For engines with users in the spec: writes to the user's database, and rejects if the user cannot log in. */
   changeAs?(endpoint: string, user: User): Promise<void>;
-  /** What the cluster that a backup becomes has of its own, and how many members that makes. */
+  /** The spec overrides and member count of the restored cluster. */
   copy: { spec: object; members: number };
-  /** Who is struck first, in the engine's word for its role; without that, the first member. */
+  /** The engine's name for the role that faults hit first. Defaults to the first member. */
   leader?: string;
-  /** Each member has data that no other one has: it has a client of its own, and what was on a lost disk is lost. */
+  /** No replication: each member has its own data and its own client, and a lost disk means lost data. */
   isEachAlone?: boolean;
-  /** Clients of another kind, which begin once it is there. What they answer after each chapter is printed. */
+  /** Extra clients that start once the cluster exists. The result of `verify` is printed after each phase. */
   beside?(living: Living): { verify(): Promise<string>; stop(): Promise<void> };
-  /** What else is true of this engine after a chapter. */
+  /** Engine-specific checks after a phase. */
   also?: Partial<Record<Chapter, (living: Living, did: (step: string) => string[]) => void | Promise<void>>>;
 }
 
@@ -171,10 +171,7 @@ function isLeftOut(chapter: Chapter, { configChange, changeAs, hasTls, isSlow }:
   }
 }
 
-/**
- * Tells all chapters of one life in their order; after one that failed there is nothing to go on with.
- * Answers whether each chapter has passed so far.
- */
+/** Runs the phases in order, skipping the rest after a failure. Returns which phases have passed so far. */
 export function tellLife(seen: Seen, name: string, life: Life): Results {
   const passed: Results = {};
   const cluster = living(seen, name, life);
@@ -198,7 +195,7 @@ export function tellLife(seen: Seen, name: string, life: Life): Results {
       passed[chapter as Chapter] = true;
     });
   }
-  tell('it is deleted, with all that it has, where nothing is to be kept', async () => {
+  tell('it is deleted with all its objects when retention is off', async () => {
     await cluster.finish();
     await clients?.stop();
     await cluster.patch({ storage: { keepAfterDelete: 0 } });
@@ -213,7 +210,7 @@ export function tellLife(seen: Seen, name: string, life: Life): Results {
   return passed;
 }
 
-/** Tests that are one story. Each may take twenty minutes: six members may get new pods, one after another, beside other lives. */
+/** Tests that form one scenario. Each may take twenty minutes: up to six members roll while other lifecycles run. */
 export function storyteller(): (what: string, tell: (t: TestContext) => Promise<void>) => void {
   let isOver = false;
   return (what, tell) =>
@@ -230,7 +227,7 @@ export function storyteller(): (what: string, tell: (t: TestContext) => Promise<
     });
 }
 
-/** What this step was done to in these passes, in order. */
+/** The targets of this step in these reconciles, in order. */
 const doneTo = (step: string, passes: Decision[]): string[] =>
   passes.flatMap(({ steps }) =>
     steps.flatMap((each) => (each.step === step && each.outcome === 'done' ? (each.subject ?? '') : [])),

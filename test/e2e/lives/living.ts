@@ -14,13 +14,13 @@ import { conditionOf, statusOf } from '../stage.ts';
 import { isReady } from '../watched.ts';
 import type { Life } from './life.ts';
 
-/** Only there to end a broken test: the members of Cassandra join one by one, for minutes each on a busy machine. */
+/** Only ends a broken test. Cassandra members join one by one, taking minutes each on a busy machine. */
 const patienceMs = 900_000;
 
-/** A cluster in the middle of its life. */
+/** A cluster in a lifecycle test. */
 export type Living = ReturnType<typeof living>;
 
-/** What the chapters do to a cluster, and see of it. Clients write to it from here on. */
+/** The actions and observations that the phases use. Starts the writers. */
 export function living(seen: Seen, name: string, life: Life, hasWriters = true) {
   const { stage, watched } = seen;
   const engine = engineOf(life.engine);
@@ -43,7 +43,7 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
   const lastWords = async (of: KubeObject) =>
     `${podName(of)} says:\n${await stage.kubectl('logs', podName(of), '--tail=20').catch(String)}`;
 
-  /** All pods are there and ready, its status says that all is well, and so did a pass that began after that. */
+  /** Settled means: all pods are ready, the status is healthy, and a later reconcile agrees. */
   const obstacleTo = (members: number): string | undefined => {
     const status = statusOf(resource());
     const [last] = watched.decisions(name).slice(-1);
@@ -82,7 +82,7 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
   const stop = () => Promise.all([...writers.values()].map((writer) => writer.stop()));
   after(stop);
 
-  /** Every client is served, and finds all that was ever promised to it. */
+  /** Every client is served and finds all its acknowledged writes. */
   const servesAll = async () => {
     for (const [member, writer] of writers) {
       const written = writer.acknowledged();
@@ -107,7 +107,7 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
       const pausesMs = [...writers.values()].map((writer) => writer.takePauseMs());
       return `the longest pause of writes: ${(Math.max(...pausesMs) / 1000).toFixed(1)} s`;
     },
-    /** Clients read again what applications are told. Answers whether they are told to come with TLS. */
+    /** Clients reload the binding Secret. Returns whether it tells them to use TLS. */
     async readBinding(): Promise<boolean> {
       const { 'ca.crt': authority } = entriesOf(await stage.get('secret', `${name}-app`));
       trusted = authority ? { authority, name: `${name}-client.${stage.namespace}.svc` } : undefined;
@@ -125,7 +125,7 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
     patch: (spec: object) =>
       stage.kubectl('patch', `${plural}.${group}`, name, '--type=merge', '-p', JSON.stringify({ spec })),
 
-    /** Waits until it has so many members and there is nothing left to do. */
+    /** Waits until the cluster has this many members and nothing is left to do. */
     async rests(members: number) {
       let obstacle: string | undefined;
       const isAtRest = () => {
@@ -137,7 +137,7 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
       });
     },
 
-    /** The member that the others need most: the last that was seen to lead, since between two leaders nobody does. */
+    /** The last known leader, since there is none during a failover. */
     leader(): string {
       const passes = watched.decisions(name).filter(({ facts }) => facts);
       const leaderIn = ({ facts }: Decision) =>
@@ -148,7 +148,7 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
       return first.metadata.name;
     },
 
-    /** Takes these objects away with no time to prepare for it, and waits until they are gone. */
+    /** Force-deletes these objects and waits until they are gone. */
     async loses(...objects: string[]) {
       const all = () => [...pods(), ...watched.claims(name)];
       const isLost = ({ kind: of, metadata }: KubeObject) =>
@@ -160,14 +160,14 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
       );
     },
 
-    /** Where a member's data is to be lost for good: its client has nothing to expect of it. */
+    /** Resets the writer of a member whose data is about to be lost. */
     async renewWriter(member: string, loses: () => Promise<void>) {
       await writers.get(member)?.stop();
       await loses();
       if (writers.has(member)) write(member);
     },
 
-    /** Waits until it holds for all pods; meanwhile no more than one of them is away. */
+    /** Waits until the predicate holds for all pods. At most one may be unavailable at a time. */
     async oneByOne(what: string, holds: (pod: KubeObject) => boolean) {
       const count = pods().length;
       await untilTrue(`each pod ${what}`, () => {
@@ -177,14 +177,14 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
       });
     },
 
-    /** Deletes it and its copies, also after a failure: they would take the CPU that the next engine needs. */
+    /** Deletes the cluster and its restored copies, even after a failure, to free CPU for the next engine. */
     async remove() {
       await stop();
       const names = [name, `${name}-again`, `${name}-drill`];
       await stage.kubectl('delete', `${plural}.${group}`, ...names, '--ignore-not-found', '--wait=false');
     },
 
-    /** Ends the writing. */
+    /** Stops the writers. */
     async finish() {
       await servesAll();
       await stop();
@@ -194,10 +194,9 @@ export function living(seen: Seen, name: string, life: Life, hasWriters = true) 
   };
 }
 
-/** The same for a story that has clients of its own. */
+/** The same for a scenario with its own clients. */
 export const watchedLife = (seen: Seen, name: string, life: Life): Living => living(seen, name, life, false);
 
-/** Where clients reach these members. */
 export const addressesOf = (pods: KubeObject[], port: number): string[] =>
   pods.flatMap((each) => {
     const { podIP } = (each['status'] ?? {}) as { podIP?: string };

@@ -35,7 +35,7 @@ export const mongodbLife: Life = {
   upgrade: { spec: { version: newer }, version: newer },
   configChange: {
     config: { net: { compression: { compressors: 'zlib' } } },
-    // Before, it agrees to both.
+    // Before the change, the server accepts both.
     async isIn(endpoint) {
       const client = clientOf(endpoint, { username: 'app', password }, { timeoutMs: 3000 });
       const hello = client.db('admin').command({ hello: 1, compression: ['snappy', 'zlib'] });
@@ -78,7 +78,7 @@ const clientOf = (
     ...tlsOptions(tls),
   });
 
-/** To one member, since the names of the others lead nowhere from here. Only the primary takes writes. */
+/** Connects to one member, because the other names do not resolve here. Only the primary accepts writes. */
 function connectMember(endpoint: string, coming: Coming): Store {
   const client = clientOf(endpoint, { username: 'app', password }, coming);
   const kept = client.db('app').collection<{ _id: string; value: string }>('kept');
@@ -90,7 +90,7 @@ function connectMember(endpoint: string, coming: Coming): Store {
       await kept.deleteOne({ _id: key });
     },
     async range(prefix) {
-      // Only who still leads can confirm a write, and has all that were confirmed before.
+      // Only the current primary can acknowledge a write, and it has all earlier acknowledged writes.
       await client.db('app').collection('read').insertOne({});
       const found = await kept.find({ _id: { $regex: `^${prefix}` } }).toArray();
       return found.map(({ _id: key, value }) => ({ key, value }));

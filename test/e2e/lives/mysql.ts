@@ -60,7 +60,7 @@ export const mysqlLife: Life = {
   },
 };
 
-/** No member but the primary runs scheduled events, and none of the others knows which of them are off. */
+/** Only the primary runs scheduled events, and the other members do not know which are disabled. */
 async function eventsGoOn(living: Living): Promise<void> {
   const states = () =>
     onPrimary(living, async (client) => {
@@ -119,7 +119,7 @@ function connectServer(endpoint: string, { timeoutMs: timeout }: { timeoutMs: nu
     put: (key, value) => change('INSERT INTO life.kept VALUES (?, ?)', [key, value]),
     delete: (key) => change('DELETE FROM life.kept WHERE `key` = ?', [key]),
     async range(prefix) {
-      // Only who takes writes has all that were confirmed.
+      // Only a writable member is sure to have all acknowledged writes.
       await change('DELETE FROM life.kept WHERE `key` = ?', ['']);
       return ask('SELECT `key`, value FROM life.kept WHERE LEFT(`key`, ?) = ?', [
         String(prefix.length),

@@ -7,7 +7,7 @@ import type { Life } from './life.ts';
 
 const [older = '', newer = ''] = Object.keys(servers.releases);
 
-/** Clients publish to one stream, of which there are three copies. */
+/** Clients publish to one stream with three replicas. */
 export const natsLife: Life = {
   engine: 'nats',
   spec: { version: older, members: 3, storage: { size: '1Gi' }, pod: { env: canaryEnvironment } },
@@ -22,7 +22,7 @@ export const natsLife: Life = {
 
 const stream = 'writes';
 
-/** NATS' number for a message that was deleted. */
+/** The NATS error code for a deleted message. */
 const noMessage = 10037;
 
 function connectStream(endpoint: string, { timeoutMs: timeout }: { timeoutMs: number }): Store {
@@ -42,7 +42,7 @@ function connectStream(endpoint: string, { timeoutMs: timeout }: { timeoutMs: nu
       throw error;
     }
   })();
-  // Each call tells the failure.
+  // Each call reports the error.
   opened.catch(() => undefined);
   const numbers = new Map<string, number>();
 
@@ -62,7 +62,7 @@ function connectStream(endpoint: string, { timeoutMs: timeout }: { timeoutMs: nu
       if (copies !== 2)
         throw new Error(`beside its leader ${copies} members have the whole stream, and not 2`);
       const found: { key: string; value: string }[] = [];
-      // The leader of the stream answers, so nothing is missing that was acknowledged.
+      // The stream leader responds, so no acknowledged message is missing.
       const read = async (seq: number) => {
         const message = await manager.streams.getMessage(stream, { seq }).catch((error: unknown) => {
           if (error instanceof JetStreamApiError && error.code === noMessage) return null;

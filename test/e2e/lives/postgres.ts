@@ -58,7 +58,7 @@ export const postgresLife: Life = {
   },
 };
 
-/** Somebody deletes its certificate. There is another one then, which servers show that go on running. */
+/** A deleted certificate is reissued, and the servers load the new one without a restart. */
 async function readsAnotherCertificate({ seen, name, pods, until, rests }: Living): Promise<void> {
   const runs = pods().map(containerOf);
   const authority = entriesOf(await seen.stage.get('secret', `${name}-app`))['ca.crt'] ?? '';
@@ -75,7 +75,7 @@ async function readsAnotherCertificate({ seen, name, pods, until, rests }: Livin
   assert.deepEqual(pods().map(containerOf), runs, 'none was started again');
 }
 
-/** The serial number of what a server shows to a client that trusts this authority. */
+/** The serial number of the certificate that a server presents to a client that trusts this CA. */
 async function certificateAt(endpoint: string, authority: string): Promise<string> {
   const [host = '', port] = endpoint.split(':');
   let serial = '';
@@ -115,7 +115,7 @@ export function connectServer(endpoint: string, { timeoutMs, tls }: Coming): Sto
     query_timeout: timeoutMs,
     ...tlsOptions(tls),
   });
-  // Each call tells its own failure.
+  // Each call reports its own error.
   client.on('error', () => undefined);
   let connected: Promise<unknown> | undefined;
   const ask = async (text: string, values: string[] = []) => {
@@ -133,13 +133,13 @@ export function connectServer(endpoint: string, { timeoutMs, tls }: Coming): Sto
     put: (key, value) => change('INSERT INTO kept VALUES ($1, $2)', [key, value]),
     delete: (key) => change('DELETE FROM kept WHERE key = $1', [key]),
     async range(prefix) {
-      // Only who may confirm a write has all that were confirmed.
+      // Only a member that can acknowledge a write has all acknowledged writes.
       await ask(`SELECT pg_logical_emit_message(true, 'read', '')`);
       return (await ask('SELECT key, value FROM kept WHERE starts_with(key, $1)', [prefix])).rows;
     },
     close() {
       client.end().catch(() => undefined);
-      // A pod that is gone never says goodbye.
+      // A deleted pod never closes the connection.
       socket.destroy();
     },
   };

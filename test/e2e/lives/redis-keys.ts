@@ -7,11 +7,11 @@ export interface Coming {
   timeoutMs: number;
   tls?: TrustedName | undefined;
   password?: string | undefined;
-  /** It sends no WAIT. */
+  /** The client sends no WAIT. */
   isAlone?: true;
 }
 
-/** Where a client that comes so finds the server whose port for others is known. */
+/** The server address for this client's TLS mode, given the plaintext endpoint. */
 export const serverAt = (endpoint: string, { tls }: Coming): { host: string; port: number } => ({
   host: endpoint.replace(/:\d+$/, ''),
   port: portFor(tls !== undefined),
@@ -24,7 +24,7 @@ export const optionsFor = ({ timeoutMs, tls, password }: Coming) => ({
   ...(password !== undefined && { password }),
 });
 
-/** What one server answers a new client. Rejects with its words, too, where it does not let the client in. */
+/** Queries one server on a new connection. Rejects with the server's error, also if the client is refused. */
 export async function askServer(
   endpoint: string,
   coming: Coming,
@@ -44,7 +44,7 @@ export async function askServer(
   }
 }
 
-/** All keys that begin with the prefix and their values, of a server that has them all. */
+/** All keys with this prefix and their values, from a server that has them all. */
 export async function readKeys(redis: Redis, prefix: string): Promise<{ key: string; value: string }[]> {
   const keys = (await redis.keys(`${prefix}*`)).sort();
   const values = keys.length > 0 ? await redis.mget(keys) : [];

@@ -2,7 +2,7 @@ import { entriesOf } from '../../../libs/members/auth/password.ts';
 import { addressesOf, type Living } from './living.ts';
 import { askServer } from './redis-keys.ts';
 
-/** The cluster gets a password, and then another one, while clients write. `tell` gives them what applications are told. */
+/** Sets a password and then rotates it, while clients write. `tell` passes them the published password. */
 export async function changesPassword(living: Living, tell: (password: string) => void): Promise<void> {
   const { seen, name, life, patch, until, pods, rests, servesAll, trusted } = living;
   const count = pods().length;

@@ -4,7 +4,9 @@ import type { Life } from './life.ts';
 import { newer, redisLife, sparesClients } from './redis.ts';
 import { type Coming, optionsFor, readKeys, serverAt } from './redis-keys.ts';
 
-/** One primary with replicas, for clients that do not speak Redis Cluster. Their writes are promised as in a cluster, by WAIT. */
+/**
+ * One primary with replicas, for clients without Redis Cluster support. As in cluster mode, WAIT makes writes durable.
+ */
 export const redisPrimaryLife: Life = {
   ...redisLife,
   spec: { ...redisLife.spec, shards: 1, replicas: 1 },
@@ -28,7 +30,7 @@ function connectServer(endpoint: string, coming: Coming): Store {
     retryStrategy: () => null,
     ...optionsFor(coming),
   });
-  // Each call tells its own failure.
+  // Each call reports its own error.
   redis.on('error', () => undefined);
 
   /** Resolves when a replica has all that this client has written. */

@@ -11,13 +11,12 @@ import { changesPassword } from './redis-password.ts';
 /** The Redis that tests begin with, and the one that they upgrade to. */
 export const [older = '', newer = ''] = Object.keys(servers.releases);
 
-/** What clients come with, from when the cluster has one. */
+/** The clients' password, once the cluster has one. */
 let password: string | undefined;
 
 /**
- * Redis answers before it has copied a write or brought it to the disk, so a primary that dies may take with it what it has
- * just acknowledged. Who wants a promise asks for it, as here: `appendfsync always` keeps what a restart would lose, and WAIT
- * what a failover would. Then none of its writes is ever lost.
+ * Redis acknowledges a write before replicating or syncing it, so a primary that dies may lose it. These clients opt in
+ * to durability: `appendfsync always` covers restarts, and WAIT covers failovers.
  */
 export const redisLife: Life = {
   engine: 'redis',
@@ -47,7 +46,7 @@ export const redisLife: Life = {
   leader: 'primary',
   also: {
     ...sparesClients('handOver', 3),
-    // Its shards have come and gone. Now its replicas do.
+    // Shards have been added and removed. Now do the same with replicas.
     async 'it shrinks'({ patch, rests, servesAll }) {
       for (const replicas of [2, 1]) {
         await patch({ replicas });
@@ -63,8 +62,8 @@ export const redisLife: Life = {
 };
 
 /**
- * Nobody restarts for a setting. For an upgrade, so many primaries hand over before they restart. Redis may be asked twice until
- * it does.
+ * A config change restarts no member. In an upgrade, this many primaries switch over before they restart. A switchover
+ * may be requested twice.
  */
 export function sparesClients(step: string, primaries: number): NonNullable<Life['also']> {
   return {
@@ -82,7 +81,7 @@ function connectCluster(endpoint: string, coming: Coming): Store {
     lazyConnect: true,
     clusterRetryStrategy: () => null,
     redisOptions: optionsFor(coming),
-    // Nodes that speak TLS send clients to their names, which lead nowhere from here.
+    // TLS nodes redirect clients to hostnames that do not resolve here.
     natMap(node) {
       const [name = '', port] = node.split(':');
       const host = addresses.get(name);
@@ -91,7 +90,7 @@ function connectCluster(endpoint: string, coming: Coming): Store {
   });
   const learned = namesAt(endpoint, coming, addresses);
   learned.catch(() => undefined);
-  // Each call tells its own failure.
+  // Each call reports its own error.
   cluster.on('error', () => undefined);
 
   /** Resolves when a replica has all that this client has written to the shard of the key. */
@@ -105,7 +104,7 @@ function connectCluster(endpoint: string, coming: Coming): Store {
     if (there?.[0] || copies?.[0] || !copies?.[1]) throw new Error(`no replica is known to have ${key}`);
   }
 
-  /** Where no node is ready just then, ioredis may never answer: its own time limits begin when it has found one. */
+  /** ioredis may hang if no node is ready: its timeouts start only once it has found one. */
   const within = async <Result>(run: () => Promise<Result>): Promise<Result> => {
     const late = sleep(4 * timeoutMs, undefined, { ref: false }).then(() => {
       throw new Error('no node was found in time');
@@ -135,7 +134,7 @@ function connectCluster(endpoint: string, coming: Coming): Store {
   };
 }
 
-/** Notes the address of each node of the cluster by the name that it has for clients. No DNS knows others, such as that of its pod. */
+/** Records each node's address under its announced hostname. DNS knows no other names, such as the pod's. */
 async function namesAt(endpoint: string, coming: Coming, addresses: Map<string, string>): Promise<void> {
   const nodes = String(await askServer(endpoint, coming, 'CLUSTER', 'NODES'));
   // `id ip:port@bus,name …`

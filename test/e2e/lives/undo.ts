@@ -11,7 +11,7 @@ const isKept = ({ metadata }: KubeObject) => metadata.labels?.[labels.keepUntil]
 const takesOnlyTls = ({ metadata }: KubeObject) =>
   modeOf(parseMemberTls(metadata.annotations?.[tlsAnnotation])) === onlyTls;
 
-/** Somebody deletes the resource by mistake, and applies it again. */
+/** The resource is deleted by mistake and applied again. */
 export async function isHadBack(living: Living): Promise<void> {
   const { pods, claims, kind, name, resource, rests, apply, until, seen, readBinding } = living;
   const [before, uids] = [pods(), uidsOf(claims())];
@@ -24,7 +24,7 @@ export async function isHadBack(living: Living): Promise<void> {
   if (before.every(takesOnlyTls))
     assert.ok(pods().every(takesOnlyTls), 'no member takes a client without TLS');
   await rests(before.length);
-  // Its authority went with it, if it had one.
+  // Its CA, if any, was deleted with it.
   await readBinding();
   assert.equal(namesOf(pods()), namesOf(before));
   assert.deepEqual([uidsOf(claims()), claims().some(isKept)], [uids, false]);

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { addressesOf, type Living } from './living.ts';
 
-/** Users and databases beside those of every cluster. */
+/** Users and databases in addition to the default ones. */
 
 export interface User {
   name: string;
   password: string;
-  /** The database that belongs to it. */
+  /** The database that the user owns. */
   database: string;
 }
 
-/** A user comes and has a database of its own; gets another password; and may not come any more. */
+/** Creates a user with a database, changes the password, and revokes the login. */
 export async function hasUsers(living: Living): Promise<void> {
   const { life, name, patch, until, pod, leader, seen, rests, pods } = living;
   const secret = `${name}-reports`;
@@ -21,7 +21,7 @@ export async function hasUsers(living: Living): Promise<void> {
       metadata: { name: secret },
       stringData: { password },
     });
-  /** Whether it can change what is in its database. */
+  /** Whether the user can write to the database. */
   const comes = async (password: string) => {
     const [endpoint = ''] = addressesOf([pod(leader())], life.port);
     const user = { name: 'reports', password, database: 'shop' };

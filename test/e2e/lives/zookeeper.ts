@@ -51,10 +51,10 @@ const everybody = Buffer.concat([int(1), int(31), text('world'), text('anyone')]
 
 const readAtOnce = 50;
 
-/** ZooKeeper's number for no such node. */
+/** ZooKeeper's NoNode error code. */
 const noNode = -101;
 
-/** Each value is a node of its own, directly below the root. */
+/** Each value is a znode directly below the root. */
 function connectServer(
   endpoint: string,
   { timeoutMs, tls }: { timeoutMs: number; tls?: TrustedName | undefined },
@@ -78,12 +78,12 @@ function connectServer(
     put: (key, value) => ask(types.create, path(key), text(value), everybody, int(0)),
     delete: (key) => ask(types.delete, path(key), int(-1)),
     async range(prefix) {
-      // From then on it has all that was confirmed before.
+      // After the sync, this server has all acknowledged writes.
       await ask(types.sync, text('/'));
       const keys = textsIn(await ask(types.getChildren, text('/'), Buffer.alloc(1))).map(decodeURIComponent);
       const found = keys.filter((key) => key.startsWith(prefix));
       const values: { key: string; value: string }[] = [];
-      // A few at a time: each answer may take as long as a server needs for one.
+      // In small batches, because each response gets the timeout of a single request.
       for (let from = 0; from < found.length; from += readAtOnce)
         await Promise.all(
           found.slice(from, from + readAtOnce).map(async (key) => {

@@ -8,7 +8,7 @@ import { ipOf, says, stage, watched } from './story.ts';
 
 /** Mishaps that are the same for several engines. */
 
-/** It is noticed, no member restarts, and all is well again when the Secret is back. */
+/** The deletion is reported, no member restarts, and the cluster is healthy once the Secret is back. */
 export async function secretIsDeleted(cluster: Living): Promise<void> {
   const name = `${cluster.name}-password`;
   const containers = cluster.pods().map(containerOf);
@@ -20,7 +20,7 @@ export async function secretIsDeleted(cluster: Living): Promise<void> {
   assert.deepEqual(cluster.pods().map(containerOf), containers);
 }
 
-/** `spoil` gives a setting with which no member starts, and `mend` takes it back. */
+/** `spoil` applies a setting with which no member starts, and `mend` reverts it. */
 export async function settingIsRefused(
   cluster: Living,
   spoil: () => Promise<unknown>,
@@ -39,7 +39,7 @@ export async function settingIsRefused(
   await cluster.rests(life.members);
 }
 
-/** Clients hold more connections to the leader than it takes, for longer than a probe and a poll need. */
+/** Clients exhaust the leader's connections for longer than a probe and a poll take. */
 export async function connectionsAreTaken(cluster: Living, count: number): Promise<void> {
   const { life, pods, pod, resource } = cluster;
   const [leader, containers] = [cluster.leader(), pods().map(containerOf)];

@@ -14,7 +14,7 @@ story('app', {}, (cluster, phase) => {
   const { pods, rests, patch, life, until } = cluster;
   const { image, command } = life.spec as { image: string; command: string[] };
 
-  /** Only the last member gets the edit, the status names the cause, and to take it back is enough. */
+  /** Only the last member gets the edit, the status names the cause, and reverting the edit is enough. */
   async function isTakenBack(bad: object, cause: RegExp, good: object): Promise<void> {
     const others = uidsOf(pods().slice(0, 2));
     await patch(bad);
@@ -26,7 +26,7 @@ story('app', {}, (cluster, phase) => {
 
   phase('a member stalls for 15 s', () => memberStalls(cluster));
 
-  phase('binary data comes back from a backup, each on its own member', async () => {
+  phase("binary data is restored from a backup, each member's to that member", async () => {
     const on = <Result>(member: KubeObject | undefined, run: (client: Redis) => Promise<Result>) => {
       const client = new Redis(life.port, ipOf(member ?? assert.fail()));
       return run(client).finally(() => client.disconnect());
@@ -46,7 +46,7 @@ story('app', {}, (cluster, phase) => {
     isTakenBack({ image: image.replace(/:[^:]*$/, ':0.0.1') }, /^ImagePull: app-2/, { image }),
   );
 
-  phase('so is one that crashes (60164)', () =>
+  phase('a rollout that crashes is rolled back (60164)', () =>
     isTakenBack({ command: [...command, '--no-such-flag'] }, /^ContainerFailing: app-2/, { command }),
   );
 

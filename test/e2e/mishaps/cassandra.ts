@@ -21,7 +21,7 @@ story(
       assert.equal(textOf((await ask('SELECT what FROM shop.orders'))[0]?.[0]), '数据');
 
     phase(
-      'system_auth gets three replicas, as guides advise: it is put back, and roles with a colon stay',
+      'system_auth gets three replicas, as guides advise: the change is reverted, and roles with a colon stay',
       async () => {
         await ask(
           "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}",
@@ -45,7 +45,7 @@ story(
     phase('clients take all connections', () => connectionsAreTaken(cluster, 30));
     phase('its Secret is deleted', () => secretIsDeleted(cluster));
 
-    phase('a scale-in is taken back during the decommission (scylla-operator 1189)', async () => {
+    phase('a scale-in is reverted during the decommission (scylla-operator 1189)', async () => {
       await patch({ members: 2 });
       await until('a member is told to leave', () =>
         JSON.stringify(pods()).includes('"quorate.io/command":"decommission'),

@@ -42,7 +42,7 @@ story('etcd', { copy: { spec: { size: 3 }, members: 3 } }, (cluster, phase) => {
     for (const each of watched.pods(copy.name)) assert.deepEqual(await contentOf(each), before);
   });
 
-  phase('somebody enables authentication: the status says so, and no member restarts', async () => {
+  phase('authentication is enabled by hand: the status says so, and no member restarts', async () => {
     const containers = cluster.pods().map(containerOf);
     await onLeader('user', 'add', 'root:secret');
     await onLeader('auth', 'enable');

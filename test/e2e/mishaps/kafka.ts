@@ -38,7 +38,7 @@ story(
       await says(cluster, 'Blocked', /retentoin\.ms/);
     });
 
-    phase('a setting that leaves the spec returns to its default', async () => {
+    phase('a setting removed from the spec returns to its default', async () => {
       await patch({ topics: [{ name: 'orders', partitions: 2 }] });
       await rests(1);
       assert.equal(await retention(), String(7 * 86_400_000));

@@ -44,7 +44,7 @@ story(
         .finally(() => client.destroy());
     }
 
-    phase("Quorate's account is dropped: the member puts it back without a restart", async () => {
+    phase("Quorate's account is dropped: the member recreates it without a restart", async () => {
       const containers = pods().map(containerOf);
       await sql(`DROP USER quorate@'%'`);
       await until('it is back', async () =>

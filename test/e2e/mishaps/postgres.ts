@@ -37,7 +37,7 @@ story(
     });
 
     phase(
-      "Quorate's role is dropped, or changed: the primary puts it back, and stays the primary",
+      "Quorate's role is dropped or changed: the primary restores it, and stays the primary",
       async () => {
         const before = leader();
         const isBack = `SELECT rolsuper AND rolcanlogin FROM pg_roles WHERE rolname = 'quorate-admin'`;
@@ -97,7 +97,7 @@ story(
       );
     });
 
-    phase('a logical slot is warned of', async () => {
+    phase('a logical slot causes a warning', async () => {
       await sql(`SELECT pg_create_logical_replication_slot('cdc', 'pgoutput')`);
       await says(cluster, 'SlotsSurviveFailover', /slots cdc\./);
       await sql(`SELECT pg_drop_replication_slot('cdc')`);
@@ -174,7 +174,7 @@ story(
     });
 
     if (isReal)
-      phase('a replica whose volume is full says DiskFull, and heals when there is room', async () => {
+      phase('a replica with a full volume reports DiskFull, and recovers when space is freed', async () => {
         const name = replica();
         await shell(
           name,

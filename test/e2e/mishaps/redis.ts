@@ -56,7 +56,7 @@ story(
       );
     });
 
-    phase('nor do exhausted connections, and the status names them', async () => {
+    phase('exhausted connections cause no failover, and the status reports them', async () => {
       await onPrimary(async (redis) => {
         await redis.config('SET', 'maxclients', '1');
         await says(cluster, 'Degraded', /^MemberBusy: .*max number of clients/);
@@ -66,7 +66,7 @@ story(
       assert.equal(failovers(), 0);
     });
 
-    phase('the user default is changed by hand: Quorate puts it back', async () => {
+    phase('the user default is changed by hand: Quorate reverts it', async () => {
       const containers = cluster.pods().map(containerOf);
       for (const harm of [['resetpass', '>mine'], ['-@dangerous'], ['off']]) {
         await onPrimary((redis) => redis.call('ACL', 'SETUSER', 'default', ...harm));

@@ -24,7 +24,7 @@ export const says = ({ until, resource }: Living, type: string, pattern: RegExp)
   });
 export const awkward = (file: string) => readFileSync(`test/e2e/mishaps/${file}`, 'utf8');
 
-/** One cluster, to which the phases happen in order. */
+/** Runs phases in order on one cluster. */
 export function story(
   name: string,
   change: object,

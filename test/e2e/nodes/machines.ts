@@ -8,7 +8,7 @@ import { startWriter } from '../../support/writer.ts';
 import { addressesOf, type Living } from '../lives/living.ts';
 import { conditionOf, statusOf } from '../stage.ts';
 
-/** What the tests of node failures do to the machines of test/kubernetes/four-nodes.sh, and what they ask of a cluster. */
+/** Faults for the nodes of test/kubernetes/four-nodes.sh, and cluster checks for the node failure tests. */
 
 function nodeScript(): string {
   const script = process.env['KUBE_NODE_SCRIPT'];
@@ -64,7 +64,7 @@ export async function writingNode(cluster: Living): Promise<string> {
   );
 }
 
-/** At full strength, and no node has what it cannot do without. */
+/** All members are up, and the cluster would survive the loss of any node. */
 export async function isSpread(cluster: Living): Promise<void> {
   await cluster.rests(cluster.life.members);
   await cluster.until(
@@ -82,7 +82,7 @@ export interface Application {
   stop(): Promise<void>;
 }
 
-/** A client that comes through the Service of the primary, where there is one, and else tries the members in turn. */
+/** A client that uses the primary's Service if there is one, and otherwise tries the members in turn. */
 export function startApplication({ seen, name, life, pods, until }: Living): Application {
   const service = seen.watched.services(name).find(({ metadata }) => metadata.name === `${name}-primary`);
   const { clusterIP } = (service?.['spec'] ?? {}) as { clusterIP?: string };
@@ -105,7 +105,10 @@ export function startApplication({ seen, name, life, pods, until }: Living): App
   };
 }
 
-/** Starts a client on a node, for the members there. The result ends it, and checks that all members have what it was promised. */
+/**
+ * Starts a client on a node, for the members there. The returned function stops it and checks that all members have its
+ * acknowledged writes.
+ */
 export async function writeInside(node: string, cluster: Living): Promise<() => Promise<void>> {
   const { name, life, pods } = cluster;
   const there = addressesOf(

@@ -6,14 +6,16 @@ import { realBenchOf } from '../bench/bench.ts';
 import { adoptCluster, specOf } from '../cluster.ts';
 import { etcdCluster, openStage } from '../stage.ts';
 
-/** What an API server refuses: of an edit, to who made it; of what Quorate writes, on the resource. */
+/**
+ * API server rejections: a user's edit fails directly, and a rejected write of Quorate's is reported on the resource.
+ */
 
 const seen = await openStage();
 const { stage } = seen;
 const { namespace } = stage;
 
-test('what the schema knows to be wrong is refused with the name of the field', async () => {
-  // Where kubectl of an older Kubernetes checks by itself, it has its own words.
+test('a schema violation is rejected with the field name', async () => {
+  // An older kubectl validates on the client, with other messages.
   const refusals: [spec: object, named: RegExp][] = [
     [{ size: 0 }, /spec\.size: Invalid value.*greater than or equal to 1/],
     [{ size: 8 }, /spec\.size: Invalid value.*less than or equal to 7/],
@@ -33,7 +35,7 @@ test('what the schema knows to be wrong is refused with the name of the field', 
 
 const cluster = adoptCluster(seen, { after }, 'grows', {});
 
-/** Asks for one more member, whose pod is refused; what runs goes on, and it comes when it is allowed. */
+/** Adds a member whose pod is rejected. The others keep running, and the member joins once the pod is admitted. */
 async function growsLater(
   size: number,
   reason: string,
@@ -48,7 +50,7 @@ async function growsLater(
   await cluster.healed(size);
 }
 
-test('a limit range: said, and mended when the pods ask for less', async () => {
+test('a LimitRange: reported, and resolved by lower requests', async () => {
   const limits = [{ type: 'Container', max: { memory: '128Mi' } }];
   const metadata = { name: 'small' };
   await stage.feed('create', { apiVersion: 'v1', kind: 'LimitRange', metadata, spec: { limits } });
@@ -64,7 +66,7 @@ test('a limit range: said, and mended when the pods ask for less', async () => {
   await stage.kubectl('delete', 'limitrange', 'small');
 });
 
-test('a quota that is full: it grows when there is room', async () => {
+test('an exhausted quota: the cluster scales out once the quota allows it', async () => {
   const hard = { pods: String((await stage.list('pods')).length) };
   const metadata = { name: 'few' };
   await stage.feed('create', { apiVersion: 'v1', kind: 'ResourceQuota', metadata, spec: { hard } });
@@ -76,14 +78,14 @@ test('a quota that is full: it grows when there is room', async () => {
   await growsLater(2, 'QuotaExceeded', words, () => stage.kubectl('delete', 'resourcequota', 'few'));
 });
 
-test('a webhook that cannot be asked: it is named', async (t) => {
+test('an unreachable webhook is named', async (t) => {
   t.after(takeGuardAway);
   await guardPods();
   const words = /Evidence: .*failed calling webhook "guard\.quorate\.example".*restore the named webhook/;
   await growsLater(3, 'WebhookFailed', words, takeGuardAway);
 });
 
-test('a webhook that refuses: its own words are told', async (t) => {
+test("a webhook's denial is quoted", async (t) => {
   t.after(takeGuardAway);
   const authority = await createAuthority('guard', yearFrom(new Date()));
   const { certificate, key } = await authority.issue({
@@ -106,7 +108,7 @@ test('a webhook that refuses: its own words are told', async (t) => {
   await cluster.finish();
 });
 
-/** A webhook that is asked for every new pod of this namespace alone; it is no part of the namespace. */
+/** Registers a cluster-scoped webhook for new pods in this namespace only. */
 async function guardPods(authority?: string): Promise<void> {
   await stage.kubectl('label', 'namespace', namespace, `quorate.io/guarded=${namespace}`, '--overwrite');
   const service = { namespace, name: 'guard', path: '/', port: 443 };
@@ -142,7 +144,7 @@ const secretOf = (data: { certificate: string; key: string }): KubeObject => ({
   stringData: data,
 });
 
-/** Answers every review with the same refusal. */
+/** Denies every review with the same message. */
 const server = `
 const { readFileSync } = require('node:fs');
 const read = (name) => readFileSync('/tls/' + name);

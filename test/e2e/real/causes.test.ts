@@ -2,7 +2,7 @@ import { describe, test } from 'node:test';
 import { adoptCluster, specOf } from '../cluster.ts';
 import { etcdCluster, openStage } from '../stage.ts';
 
-/** What keeps pods from running: it is said on the cluster in the words of Kubernetes, and mended by an edit. */
+/** Pods that cannot run: the cluster reports Kubernetes' own message, and an edit fixes it. */
 
 const seen = await openStage();
 const { stage } = seen;
@@ -20,14 +20,14 @@ const causes = {
     words: /cannot be pulled: .*none.*correct spec\.repository/,
     right: { repository: 'quay.io/coreos/etcd' },
   },
-  'a pod that no node takes': {
+  'an unschedulable pod': {
     name: 'place',
     wrong: { pod: { ...pod, nodeSelector: { 'example.com/nonesuch': 'true' } } },
     reason: 'Unschedulable',
     words: /place-1: no node takes its pod: 0\/\d+ nodes are available.*spec\.pod/,
     right: { pod: { nodeSelector: null } },
   },
-  'a claim that stays pending': {
+  'a PVC that stays pending': {
     name: 'claim',
     claims: true,
     wrong: { pod: { ...pod, ...claimOf('nonesuch') } },

@@ -8,7 +8,7 @@ import { canary } from '../canary.ts';
 import { createCluster } from '../cluster.ts';
 import { openStage } from '../stage.ts';
 
-/** The chart's console, and users whose rights a real API server knows. What its page does with the answers, test/console shows. */
+/** The chart's console, with real RBAC. test/console tests the page. */
 
 const seen = await openStage();
 const { stage } = seen;
@@ -36,7 +36,7 @@ const rule = (group: string, resources: string[], verbs: string[]) => ({
   verbs,
 });
 
-/** Makes an account with these rights in the test's namespace, and returns a token of it. */
+/** Creates a service account with these rules in the test's namespace, and returns a token. */
 async function tokenWith(name: string, rules: object[]): Promise<string> {
   const { namespace } = stage;
   const [apiGroup, metadata] = ['rbac.authorization.k8s.io', { name }];
@@ -52,13 +52,13 @@ async function tokenWith(name: string, rules: object[]): Promise<string> {
     },
   ];
   await stage.apply({ apiVersion: 'v1', kind: 'List', items });
-  // What "kubectl create token" asks for, which kubectl 1.20 does not have.
+  // The request behind "kubectl create token", which kubectl 1.20 lacks.
   const request = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: {} };
   const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${name}/token`;
   return JSON.parse(await stage.feed('create', request, '--raw', path)).status.token;
 }
 
-/** Asks again until it does not fail, and says why it did where that never ends. */
+/** Retries until success; reports the error on timeout. */
 async function untilDone<Result extends object>(what: string, work: () => Promise<Result>): Promise<Result> {
   let cause: unknown;
   const attempt = () =>
@@ -110,7 +110,7 @@ test('each user is shown the clusters that Kubernetes lets them list, and applie
       body: JSON.stringify(body),
       signal: AbortSignal.timeout(20_000),
     });
-  /** The whole answer, or the first line of a stream. */
+  /** The whole response, or the first line of a stream. */
   async function answer<Value>(token: string, name: string, body?: object): Promise<Value> {
     const response = await ask(token, name, body);
     let text = '';
@@ -122,7 +122,8 @@ test('each user is shown the clusters that Kubernetes lets them list, and applie
     assert.ok(!text.includes(canary));
     return JSON.parse(text.split('\n')[0] ?? '');
   }
-  // Its service leads there a moment after it is ready, and it lists the clusters while it listens already.
+  // The Service gets its endpoint shortly after the pod is ready, and the console listens before it has listed the
+  // clusters.
   const untilShown = (token: string, key: string) =>
     untilDone(`${key} alone is shown`, async () => {
       const { changed, troubles } = await answer<ClustersLine>(token, 'clusters');
@@ -147,7 +148,7 @@ test('each user is shown the clusters that Kubernetes lets them list, and applie
   assert.equal(readOnly, undefined);
   const edit = { kube, key: orders, text: text.replace(/^ {2}size: 1$/m, '  size: 3') };
   assert.notEqual(edit.text, text);
-  // A pass between the two may change the plan, and then nothing is written.
+  // A reconcile between the two calls may change the plan, and then nothing is written.
   await untilDone('the edit is applied', async () => {
     const { foreseen, digest } = await answer<Planned>(owner, 'plan', edit);
     assert.ok(

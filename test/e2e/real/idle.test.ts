@@ -33,7 +33,7 @@ async function cpuOf({ pods }: Living): Promise<{ usedMs: number; atMs: number }
   );
 }
 
-test('members rest', { timeout: 1_800_000 }, async (context) => {
+test('idle members', { timeout: 1_800_000 }, async (context) => {
   const clusters = chosenLives().map(([name, life]) => watchedLife(seen, name, inGate(life)));
   context.after(() => Promise.all(clusters.map(({ remove }) => remove())));
   await Promise.all(clusters.map(chapters['it is created']));

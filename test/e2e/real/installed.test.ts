@@ -15,13 +15,13 @@ describe('Quorate as the chart installs it', () => {
   const here = ['--namespace', namespace, '--wait', '--timeout', '3m'];
   after(() => helm('rollback', releaseName, '1', ...here));
 
-  /** The command line as people have it who have nothing but kubectl. */
+  /** The CLI for users who only have kubectl. */
   const quorate = (...args: string[]) =>
     stage.kubectl('exec', '--namespace', namespace, 'deployment/quorate-worker', '--', 'quorate', ...args);
   const key = `etcd/${stage.namespace}/told`;
   const whyItIsThere = () => quorate('why', 'pod/told-1', '--namespace', stage.namespace);
 
-  test('has the command line in its pods, with the rights to answer', async (t) => {
+  test('has the CLI in its pods, with the permissions it needs', async (t) => {
     await createCluster(seen, t, 'told', { size: 1 });
     assert.match(await quorate('status'), new RegExp(key));
     assert.match(await quorate('events', key), /✔ createPod/);
@@ -30,16 +30,16 @@ describe('Quorate as the chart installs it', () => {
     assert.match(await quorate('plan', '--delete', key), /deletePod/);
   });
 
-  test('keeps the history when the pod of NATS is lost', async () => {
+  test('keeps the history when the NATS pod is lost', async () => {
     await stage.kubectl('delete', 'pod', 'quorate-nats-0', '--namespace', namespace);
     await stage.kubectl('rollout', 'status', 'statefulset/quorate-nats', '--namespace', namespace);
-    // Its service leads there a moment later.
+    // The Service gets its endpoint a moment later.
     await until('the history is told', async () =>
       /did createPod/.test(await whyItIsThere().catch(() => '')),
     );
   });
 
-  test('takes the claim of NATS away and makes one again by an upgrade', async () => {
+  test('removes the NATS PVC and recreates it through an upgrade', async () => {
     for (const enabled of [false, true]) {
       const set = ['--set', `nats.persistence.enabled=${enabled}`];
       await helm('upgrade', releaseName, 'deploy/helm/quorate', '--reuse-values', ...here, ...set);

@@ -4,7 +4,7 @@ import { agentImage } from '../bench/agent.ts';
 import { adoptCluster, specOf } from '../cluster.ts';
 import { etcdCluster, openStage } from '../stage.ts';
 
-/** What happens to nodes, to a cluster that has its members there. */
+/** Node events under a running cluster. */
 
 const seen = await openStage();
 const { stage } = seen;
@@ -18,7 +18,7 @@ async function writesGoOn(): Promise<void> {
   await cluster.until('writes go on', () => cluster.writer.acknowledged() > written + 10);
 }
 
-test('all nodes are drained: one member is let go, and says that no node takes it; it returns when one does', async () => {
+test('all nodes are drained: one member is evicted and reported unschedulable, and returns when a node accepts it', async () => {
   await stage.apply(etcdCluster('resident', specOf(options)));
   await cluster.settled(3);
   const members = await cluster.ids();
@@ -26,7 +26,7 @@ test('all nodes are drained: one member is let go, and says that no node takes i
   const nodes = '--selector=kubernetes.io/os';
   const drain = ['--pod-selector=etcd_cluster=resident', '--delete-emptydir-data', '--timeout=10s'];
   try {
-    // It waits in vain for the disruption budget, since no node is left for the first member.
+    // The drain blocks on the PDB, because no node is left for the first member.
     await assert.rejects(stage.kubectl('drain', nodes, ...drain), /disruption budget|timeout/i);
     await cluster.says('Degraded', 'Unschedulable', /unschedulable.*uncordon one/);
     await writesGoOn();
@@ -40,12 +40,12 @@ test('all nodes are drained: one member is let go, and says that no node takes i
 });
 
 /**
- * How long the kubelet stands still: a node counts as not ready after 40 s without a word of it, or some more on a busy
- * machine. The rest is the time in which that can be read.
+ * A node becomes NotReady after 40 s without a heartbeat, or later on a busy machine. The rest of the pause is for
+ * observing that.
  */
 const pauseSeconds = 90;
 
-/** Stops the kubelet of a node and lets it go on by itself: while it stands still nobody can ask for that. */
+/** Stops a node's kubelet and resumes it on a timer, because a stopped kubelet runs no commands. */
 const pausingPod = (nodeName: string): object => ({
   apiVersion: 'v1',
   kind: 'Pod',
@@ -72,7 +72,7 @@ kill -s STOP $kubelet; sleep ${pauseSeconds} & wait $!; kill -s CONT $kubelet`,
   },
 });
 
-test('a node that is not heard of: it is named while its members serve on, and all is well when it is back', async () => {
+test('a NotReady node is reported while its members keep serving, and the cluster is healthy when it returns', async () => {
   const node = nodeName();
   await stage.apply(pausingPod(node));
   const words = new RegExp(`its node ${node} is not ready .*kubectl delete node ${node}`);
@@ -82,7 +82,7 @@ test('a node that is not heard of: it is named while its members serve on, and a
   await cluster.finish();
 });
 
-test('a machine that is gone for good: its pods are named, and made elsewhere when its Node object goes', async (t) => {
+test('a permanently lost node: its pods are reported, and recreated elsewhere when the Node is deleted', async (t) => {
   const name = `gone-${stage.namespace}`;
   const time = new Date().toISOString();
   const ready = { type: 'Ready', status: 'False', reason: 'KubeletNotReady', message: 'no such machine' };
@@ -92,7 +92,7 @@ test('a machine that is gone for good: its pods are named, and made elsewhere wh
     apiVersion: 'v1',
     kind: 'Node',
     metadata: { name, labels: { 'quorate.io/e2e': name } },
-    // Nothing else may be put there.
+    // Keeps other pods off the node.
     spec: { taints: [{ key: 'quorate.io/e2e', effect: 'NoSchedule' }] },
     status: {
       capacity,

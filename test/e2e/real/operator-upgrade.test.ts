@@ -19,13 +19,13 @@ describe('another version of Quorate', {
 
   after(() => helm('rollback', releaseName, '1', ...here));
 
-  /** The version that each process of the services says it has, in the first line of its log. */
+  /** The version in the first log line of each service process. */
   const versions = async () => {
     const logs = await Promise.all(services.map((service) => stage.operator.logs(service)));
     return logs.flatMap((log) => [...log.values()].map(([first]) => first?.['version']));
   };
 
-  test('adopts the clusters that run, touches none of their members, and looks after them', async (t) => {
+  test('adopts and manages running clusters without touching their members', async (t) => {
     const create = (name: string, size: number, claims: boolean) =>
       createCluster({ stage, watched }, t, name, { size, claims });
     const clusters = await Promise.all([create('kept', 3, true), create('light', 1, false)]);
@@ -50,7 +50,7 @@ describe('another version of Quorate', {
       60_000,
     );
     for (const [index, cluster] of clusters.entries()) {
-      // Nothing has happened to it; it gets a pass because it is another version's now.
+      // The cluster has not changed; the new version alone triggers a reconcile.
       const passes = () => watched.decisions(cluster.name).length;
       await cluster.until('the new version has seen it', () => passes() > (seen[index] ?? 0));
       await morePasses(stage, watched, cluster.name, 1);

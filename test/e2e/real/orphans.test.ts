@@ -6,7 +6,7 @@ import { assertUntouched, fingerprint } from '../untouched.ts';
 const seen = await openStage();
 const { stage } = seen;
 
-test('with --cascade=orphan the members run on, and a resource of that name does not touch what is not its own', async (t) => {
+test('with --cascade=orphan the members keep running, and a new resource of that name leaves them alone', async (t) => {
   const cluster = await createCluster(seen, t, 'orphan');
   const before = await fingerprint(stage, 'orphan');
   await stage.kubectl('delete', 'etcd', 'orphan', '--cascade=orphan');

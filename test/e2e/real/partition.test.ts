@@ -6,8 +6,8 @@ import { connectServer, postgresLife } from '../lives/postgres.ts';
 import { openStage } from '../stage.ts';
 
 /**
- * The primary of PostgreSQL is cut off from everybody while clients write on both sides of the cut: one in its own pod, one outside.
- * Nobody can tell it to stop, and it takes itself for the primary all the time. `PARTITIONS=20` cuts twenty times.
+ * The PostgreSQL primary is partitioned while clients write on both sides: one in its pod, one outside. It cannot be
+ * told to stop, and believes throughout that it is the primary. `PARTITIONS=20` runs twenty rounds.
  */
 
 const rounds = Number(process.env['PARTITIONS'] ?? 1);
@@ -21,10 +21,10 @@ const cluster = living(seen, 'partition', postgresLife);
 const { life, pod, pods, leader, until } = cluster;
 const tell = storyteller();
 
-/** Prints each key that was confirmed. A commit that hangs is left as it is: PostgreSQL answers "done" to one that is cancelled. */
+/** Prints each acknowledged key. A hanging commit is not cancelled, because PostgreSQL would then report success. */
 const writeOne = `write() { timeout 2 psql app -qc "INSERT INTO kept VALUES ('$1', '')" >/dev/null 2>&1 && echo "$1"; }`;
 
-/** It ends by itself before kubectl is out of patience. */
+/** Exits before kubectl times out. */
 const writeAll = `${writeOne}
 end=$(($(date +%s) + 110))
 for number in $(seq 2000); do
@@ -36,9 +36,9 @@ done; :`;
 const inPod = (member: string, script: string, argument: string) =>
   stage.kubectl('exec', member, '--', 'sh', '-c', script, 'sh', argument);
 
-/** A client in the pod of this member. What it answers ends it, and tells the keys that were confirmed. */
+/** Starts a client in this member's pod. The returned function stops it and returns the acknowledged keys. */
 function writeBeside(member: string, prefix: string): () => Promise<string[]> {
-  // Its container may end under it, once the member hears that it leads no more.
+  // The container may exit once the member learns that it is no longer primary.
   const printed = inPod(member, writeAll, prefix).catch(({ stdout }: { stdout: string }) => stdout);
   return async () => {
     await inPod(member, 'touch "/tmp/$1"', prefix).catch(() => undefined);
@@ -46,7 +46,7 @@ function writeBeside(member: string, prefix: string): () => Promise<string[]> {
   };
 }
 
-/** The keys that a member has, if it confirms writes; else `undefined`. */
+/** The member's keys, or `undefined` if it does not acknowledge writes. */
 async function keysAt(member: string, prefix: string): Promise<string[] | undefined> {
   const [endpoint = ''] = addressesOf([pod(member)], life.port);
   const client = connectServer(endpoint, { timeoutMs: 1000 });
@@ -55,7 +55,7 @@ async function keysAt(member: string, prefix: string): Promise<string[] | undefi
   return rows?.map(({ key }) => key);
 }
 
-/** Random timing: the one thing here that waits for the clock. */
+/** Randomizes the timing. This is the only wall-clock wait here. */
 function passes(ms: number): Promise<unknown> {
   const endMs = performance.now() + ms;
   return until(`${ms} ms have passed`, () => performance.now() >= endMs);
@@ -69,10 +69,10 @@ tell('a cluster of three takes writes', async () => {
 });
 
 for (let round = 1; round <= rounds; round++) {
-  // Every fourth cut ends at any moment: before the takeover, in the middle of it, or after it.
+  // Every fourth partition heals at a random time: before, during or after the failover.
   const healsAfterMs = round % 4 === 0 ? random.below(16_000) : undefined;
   const [beforeMs, afterMs] = [random.below(10_000), random.below(3000)];
-  tell(`cut ${round} of the primary loses no confirmed write, of either side`, async () => {
+  tell(`partition ${round} of the primary loses no acknowledged write on either side`, async () => {
     const [old, prefix] = [leader(), `inside-${round}`];
     const others = pods().flatMap(({ metadata: { name } }) => (name === old ? [] : name));
     const stopWriting = writeBeside(old, prefix);
@@ -98,7 +98,7 @@ for (let round = 1; round <= rounds; round++) {
     }
     await heal();
 
-    // Whatever was under way when the cut ended has come to its end by then.
+    // By then, anything in progress when the partition healed has finished.
     await cluster.servesAll();
     const confirmed = await stopWriting();
     await cluster.rests(life.members);
@@ -115,4 +115,4 @@ for (let round = 1; round <= rounds; round++) {
   });
 }
 
-tell('in the end, all confirmed writes are there', cluster.finish);
+tell('in the end, all acknowledged writes are there', cluster.finish);

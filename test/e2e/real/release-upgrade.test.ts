@@ -122,7 +122,7 @@ step('the history of the earlier release is read, with nothing but a kubeconfig'
   for (const { name, life } of clusters)
     assert.match(await fromLaptop(stage, 'events', `${life.engine}/${name}`), /✔ createPod/);
   assert.match(await fromLaptop(stage, 'why', `pod/${first.pods()[0]?.metadata.name}`), /did createPod/);
-  // It exits with 1 where this version decides otherwise.
+  // Exits with 1 if this version decides differently.
   const { counts } = JSON.parse(
     await fromLaptop(stage, 'replay', '-A', '-o', 'json').catch(({ stdout }) => stdout),
   );

@@ -6,7 +6,7 @@ import { type Living, living, uidsOf } from '../lives/living.ts';
 import { conditionOf, openStage } from '../stage.ts';
 import { containerOf } from '../watched.ts';
 
-/** Running members get more storage and other resources, as far as this Kubernetes can give them. Clients write all the time. */
+/** Resizes the storage and resources of running members, as far as this Kubernetes supports it, while clients write. */
 
 const seen = await openStage();
 const { stage, watched } = seen;
@@ -20,7 +20,7 @@ async function createApp(name: string, spec: object): Promise<Living> {
   return app;
 }
 
-/** Makes a storage class like the default one, until the test ends. Answers its name. */
+/** Clones the default StorageClass for this test. Returns its name. */
 async function createClass(t: TestContext, allowVolumeExpansion: boolean): Promise<string> {
   const isDefault = ({ metadata }: KubeObject) =>
     metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true';
@@ -44,21 +44,21 @@ interface Asking {
   resources?: { requests?: { storage?: string; cpu?: string } };
 }
 
-/** What the claims ask for. The volumes follow if their provisioner can do that, and that of host paths cannot. */
+/** The PVC requests. Volumes follow only if the provisioner supports it, and the hostPath one does not. */
 const sizesOf = ({ claims }: Living) =>
   claims().map((claim) => (claim['spec'] as Asking).resources?.requests?.storage);
 
 const cpuAskedBy = (pod: KubeObject) =>
   (pod['spec'] as { containers: Asking[] }).containers[0]?.resources?.requests?.cpu;
 
-/** What the kubelet has given to the process that runs. */
+/** The CPU that the kubelet has allocated to the running container. */
 const cpuGivenTo = (pod: KubeObject) =>
   (pod['status'] as { containerStatuses?: Asking[] }).containerStatuses?.[0]?.resources?.requests?.cpu;
 
-/** These stay the same as long as nobody restarts. */
+/** Unchanged unless a member restarts. */
 const processesOf = ({ pods }: Living) => pods().map((pod) => `${pod.metadata.uid} ${containerOf(pod)}`);
 
-/** Waits for the records of this step for all members. Answers these in the order of their turns. */
+/** Waits until this step is recorded for all members. Returns the members in step order. */
 async function turnsOf({ name, until }: Living, step: string): Promise<string[]> {
   const subjects = () =>
     watched
@@ -69,8 +69,8 @@ async function turnsOf({ name, until }: Living, step: string): Promise<string[]>
   return subjects();
 }
 
-describe('members that run', { concurrency: 3 }, () => {
-  test('claims grow when storage does, and nobody restarts', async (t) => {
+describe('running members', { concurrency: 3 }, () => {
+  test('PVCs expand with the storage size, without a restart', async (t) => {
     const app = await createApp('grown', { storage: { size: '1Gi', class: await createClass(t, true) } });
     const before = [uidsOf(app.claims()), processesOf(app)];
     await app.patch({ storage: { size: '2Gi' } });
@@ -81,7 +81,7 @@ describe('members that run', { concurrency: 3 }, () => {
     await app.finish();
   });
 
-  test('a storage class lets no claim grow: that is told, and another change reaches the members', async (t) => {
+  test('a StorageClass without expansion is reported, and does not block another change', async (t) => {
     const app = await createApp('fixed', { storage: { size: '1Gi', class: await createClass(t, false) } });
     const isTold = () => {
       const { status, reason, message = '' } = conditionOf(app.resource(), 'Blocked') ?? {};
@@ -101,13 +101,13 @@ describe('members that run', { concurrency: 3 }, () => {
     await app.finish();
   });
 
-  test('other resources need no restart if Kubernetes can resize a pod; else one pod after another is made again', async (t) => {
+  test('resources are resized in place if Kubernetes supports it, otherwise by a rolling update', async (t) => {
     const { resources } = JSON.parse(await stage.kubectl('get', '--raw', '/api/v1')) as {
       resources: { name: string }[];
     };
     const canResize = resources.some(({ name }) => name === 'pods/resize');
     t.diagnostic(`this Kubernetes ${canResize ? 'can' : 'cannot'} resize a pod`);
-    // Both are requests without a limit: no resize may change the quality of service of a pod.
+    // Both are requests without a limit, because a resize must not change the pod's QoS class.
     const asking = (cpu: string) => ({ pod: { resources: { requests: { cpu } } } });
     const app = await createApp('resized', asking('10m'));
     const before = processesOf(app);

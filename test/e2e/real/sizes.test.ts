@@ -25,12 +25,12 @@ const resize = (size: string) =>
 
 async function replicate(): Promise<void> {
   await resize('replicated');
-  // The small pod has no service for Redis, so that one is new, and has another address.
+  // The small size has no Redis Service, so this one is new and has another address.
   const kubectl = createKubectl(process.env['KUBECTL'] ?? 'kubectl', stage.kubeconfigPath);
   stage.operator = await clusterOperator(kubectl, namespace);
 }
 
-/** Waits until the history, as the command line in that workload reads it, tells how the first pod came to be. */
+/** Waits until the history, read by the CLI in that workload, shows the creation of the first pod. */
 const remembers = (workload: string) =>
   until(
     `${workload} tells the history`,
@@ -54,7 +54,7 @@ const remembers = (workload: string) =>
     60_000,
   );
 
-test('Quorate becomes one pod and several again, under a cluster that notices nothing', async (t) => {
+test('Quorate shrinks to one pod and back without affecting a cluster', async (t) => {
   const cluster = await createCluster(seen, t, 'kept', { size: 1 });
   const before = await fingerprint(stage, 'kept');
 
@@ -69,7 +69,7 @@ test('Quorate becomes one pod and several again, under a cluster that notices no
   await remembers('statefulset/quorate-operator');
   await morePasses(stage, watched, 'kept', 1);
   await assertUntouched(stage, 'kept', before);
-  // That takes the rights of all three services.
+  // This needs the permissions of all three services.
   const other = await createCluster(seen, t, 'other', { size: 1 });
   await other.finish();
 
@@ -81,11 +81,11 @@ test('Quorate becomes one pod and several again, under a cluster that notices no
   await cluster.finish();
 });
 
-test('the defaults of the chart start where there was nothing before, and make a cluster', async () => {
+test("a fresh install with the chart's defaults creates a cluster", async () => {
   const { size: _size, ...images } = JSON.parse(
     await helm('get', 'values', releaseName, ...here, '--output', 'json'),
   );
-  // It follows the records of a NATS that goes now.
+  // The watch reads from the NATS that is about to be removed.
   await watched.stop();
   await helm('uninstall', releaseName, ...here, '--wait');
   await stage.kubectl('delete', 'pods,persistentvolumeclaims', '--all', ...here);
@@ -99,6 +99,6 @@ test('the defaults of the chart start where there was nothing before, and make a
   );
   await stage.apply(etcdCluster('first', specOf({ size: 1 })));
   await stage.kubectl('wait', '--for=condition=Available', 'etcdcluster/first', '--timeout=110s');
-  // What is judged after each file is read from the services of that size.
+  // The checks after each file read from the services of that size.
   await replicate();
 });

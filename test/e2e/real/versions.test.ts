@@ -11,7 +11,7 @@ await shareCpuEvenly(seen.stage);
 
 const valkey = { image: 'docker.io/valkey/valkey', version: '9.1.0' };
 
-/** By the name of a life: the clusters, each with what its spec gets. */
+/** By lifecycle name: the clusters and their spec overrides. */
 const current: Record<string, Record<string, object>> = {
   mysql: { 'mysql-9': { version: '9.7.4' } },
   mongodb: { 'mongodb-8': { version: '8.3.7' } },

@@ -15,37 +15,37 @@ const request = (verb: string, resource = 'pods', more: Partial<AuditedRequest> 
   ...more,
 });
 
-describe('rights compared with an audit log', () => {
-  test('rights that are all used, and requests that were all allowed, are in order', () => {
+describe('RBAC permissions compared with an audit log', () => {
+  test('reports nothing if all permissions are used and all requests allowed', () => {
     assert.deepEqual(compareRights([right('get')], [request('get'), request('get')], []), []);
   });
 
-  test('a request that was forbidden names the right that is missing, once', () => {
+  test('a forbidden request reports the missing permission once', () => {
     const asked = request('delete', 'pods', { allowed: false, code: 403 });
     assert.deepEqual(compareRights([right('get')], [request('get'), asked, asked], []), [
       'is missing: worker may delete pods',
     ]);
   });
 
-  test('a request that was refused for another reason than rights has used its right', () => {
+  test('a request rejected for a reason other than RBAC counts as a use', () => {
     const refused = request('create', 'pods', { code: 403 });
     assert.deepEqual(compareRights([right('create')], [refused], []), []);
   });
 
-  test('a right that no request used is named with its API group', () => {
+  test('an unused permission is reported with its API group', () => {
     assert.deepEqual(compareRights([right('get', 'leases', 'coordination.k8s.io')], [], []), [
       'was never used: worker may get leases.coordination.k8s.io',
     ]);
   });
 
-  test('a part of the tests tells what is missing, but not what is needless', () => {
+  test('a partial run reports missing permissions, but not unused ones', () => {
     const asked = request('delete', 'pods', { allowed: false, code: 403 });
     assert.deepEqual(compareRights([right('get')], [asked], [], false), [
       'is missing: worker may delete pods',
     ]);
   });
 
-  test('the same verb of another account, resource or group is no use', () => {
+  test('the same verb with another account, resource or group does not count as a use', () => {
     const others = [
       { ...request('get'), account: 'watcher' },
       request('get', 'pods/status'),
@@ -54,7 +54,7 @@ describe('rights compared with an audit log', () => {
     assert.deepEqual(compareRights([right('get')], others, []), ['was never used: worker may get pods']);
   });
 
-  test('an apply that created its object has used the right to create', () => {
+  test('an apply that created its object uses the create permission', () => {
     const granted = [right('patch'), right('create')];
     assert.deepEqual(compareRights(granted, [request('patch', 'pods', { code: 201 })], []), []);
     assert.deepEqual(compareRights(granted, [request('patch')], []), [
@@ -62,7 +62,7 @@ describe('rights compared with an audit log', () => {
     ]);
   });
 
-  test('a dormant right need not be used, but must be given', () => {
+  test('a dormant permission may be unused, but must be granted', () => {
     const dormant = [{ ...right('update'), reason: 'other API servers ask for it' }];
     assert.deepEqual(compareRights([right('update')], [], dormant), []);
     assert.deepEqual(compareRights([right('update')], [request('update')], dormant), []);

@@ -1,4 +1,4 @@
-/** One thing that a service account may do, or has done: a verb on a resource (`pods`, `etcdclusters/status`). */
+/** A permission of a service account: a verb on a resource (`pods`, `etcdclusters/status`). */
 export interface Right {
   /** The name of the service account. */
   account: string;
@@ -7,23 +7,22 @@ export interface Right {
   verb: string;
 }
 
-/** A request of a service account, as the API server's audit log has it. */
+/** A service account's request from the API server's audit log. */
 export interface AuditedRequest extends Right {
-  /** Whether the account had the right; other refusals are no matter of rights. */
+  /** Whether RBAC allowed it, regardless of other rejections. */
   allowed: boolean;
-  /** HTTP status of the answer; `undefined` where there was none. */
+  /** The HTTP status; `undefined` without a response. */
   code: number | undefined;
 }
 
-/** A right that the tests may well not use, and why it is given all the same. */
+/** A permission that the tests may not use, and why it is granted anyway. */
 export interface DormantRight extends Right {
   reason: string;
 }
 
 /**
- * What is wrong with the rights of the services, each in one sentence: a request that was forbidden for the lack of
- * one, a right that no request used, or a dormant right that is not given. Pure.
- * Only the requests of all tests can tell that a right is not needed: `isWhole` says whether these are.
+ * One sentence per RBAC problem: a forbidden request, an unused permission, or a dormant permission that is not
+ * granted. Unused permissions are reported only with `isWhole`, when all tests have run. Pure.
  */
 export function compareRights(
   granted: readonly Right[],
@@ -45,7 +44,7 @@ export function compareRights(
   return findings.sort();
 }
 
-/** The rights that a request took. A server-side apply of an object that was not there asks for `create`, too. */
+/** The permissions that a request needed. A server-side apply of a new object also needs `create`. */
 function rightsOf(request: AuditedRequest): string[] {
   const hasCreated = request.verb === 'patch' && request.code === 201;
   return [describe(request), ...(hasCreated ? [describe({ ...request, verb: 'create' })] : [])];

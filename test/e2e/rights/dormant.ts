@@ -4,10 +4,9 @@ import type { DormantRight } from './compare.ts';
 const worker = { account: 'quorate-worker' };
 const observer = { account: 'quorate-observer' };
 const ofTeams = 'Only where there is such a resource, as in test/integration/teams.test.ts, in the sandbox.';
-/** Of what goes with its resource, Kubernetes' own garbage collection may be the first to take away. */
 const collected = 'The garbage collector of Kubernetes is often faster where a cluster is deleted.';
 
-/** Rights of the chart that no end-to-end test is sure to use on every Kubernetes. */
+/** Permissions in the chart that no end-to-end test is sure to use on every Kubernetes. */
 export const dormantRights: readonly DormantRight[] = [
   ...engines.map(({ resource: { group, plural } }) => ({
     ...worker,

@@ -15,7 +15,7 @@ interface Binding extends KubeObject {
   subjects?: { kind: string; namespace?: string; name: string }[];
 }
 
-/** What the bound roles of the chart give to the service accounts of a namespace. */
+/** The permissions that the chart's role bindings grant to the service accounts of a namespace. */
 export async function readRights(kubectl: Kubectl, namespace: string): Promise<Right[]> {
   const kinds = ['clusterroles', 'roles', 'clusterrolebindings', 'rolebindings'].join(',');
   const objects = await kubectl.list(kinds, '--all-namespaces', '-l', 'app.kubernetes.io/name=quorate');
@@ -51,7 +51,7 @@ interface AuditEvent {
   annotations?: Record<string, string>;
 }
 
-/** The requests for objects that the service accounts of a namespace have sent, as an audit log has them. */
+/** The resource requests of a namespace's service accounts in an audit log. */
 export async function readAuditLog(path: string, namespace: string): Promise<AuditedRequest[]> {
   const prefix = `system:serviceaccount:${namespace}:`;
   const requests: AuditedRequest[] = [];
@@ -59,7 +59,7 @@ export async function readAuditLog(path: string, namespace: string): Promise<Aud
     if (!line.includes(prefix)) continue;
     const { verb, user, objectRef, responseStatus, annotations } = JSON.parse(line) as AuditEvent;
     const decision = annotations?.['authorization.k8s.io/decision'];
-    // Discovery and health have no object, and are everybody's right. Before it is decided, nothing is used.
+    // Skip discovery and health, which need no permission, and entries from before the authorization decision.
     if (!objectRef?.resource || decision === undefined || !user.username.startsWith(prefix)) continue;
     const { apiGroup = '', resource, subresource } = objectRef;
     requests.push({

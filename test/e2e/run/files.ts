@@ -4,7 +4,6 @@ import { finished } from 'node:stream/promises';
 import { run } from 'node:test';
 import { spec } from 'node:test/reporters';
 
-/** What became of one test file. */
 export interface FileResult {
   name: string;
   passed: number;
@@ -13,12 +12,11 @@ export interface FileResult {
   durationMs: number;
 }
 
-/** The longest that one test may take, in milliseconds. */
 const testTimeoutMs = 300_000;
 
 /**
- * Runs test files, so many at once, each as a process of its own, and prints what happens as `node --test` does:
- * at once where they run one by one, else file by file.
+ * Runs test files concurrently, each in its own process, with output like `node --test`. Output is live if they run one
+ * by one, otherwise per file.
  */
 export async function runFiles(
   paths: string[],
@@ -63,7 +61,7 @@ function startFile(path: string, signal: AbortSignal) {
   });
   return {
     report: tests.compose(new spec()),
-    /** To be asked for when the report has ended. */
+    /** Call after the report has ended. */
     result: (): FileResult => ({ ...result, durationMs: performance.now() - startedMs }),
   };
 }

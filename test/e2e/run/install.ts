@@ -9,8 +9,8 @@ import type { Options } from './options.ts';
 export const operatorNamespace = 'quorate-e2e';
 
 /**
- * What helm needs to install Quorate. Unless the chart's defaults are asked for, each service has pods and an account of its own,
- * so that its log and its RBAC permissions can be judged.
+ * Helm arguments to install Quorate. Unless the chart's defaults are requested, each service gets its own pods and
+ * service account, so that its log and RBAC permissions can be checked.
  */
 export function chartArguments({ image, hasChartDefaults, fromRelease, helmArguments }: Options): string[] {
   const here = ['--namespace', operatorNamespace, '--wait', '--timeout', '3m'];
@@ -26,7 +26,7 @@ export function chartArguments({ image, hasChartDefaults, fromRelease, helmArgum
     `image.repository=${image.slice(0, colon)}`,
     `image.tag=${image.slice(colon + 1)}`,
     'size=replicated',
-    // It would stand in for the services that these tests stop. real/nodes.test.ts has it.
+    // The standby would replace the services that these tests stop. real/standby.test.ts covers it.
     'standby.enabled=false',
   ];
   return [
@@ -37,10 +37,7 @@ export function chartArguments({ image, hasChartDefaults, fromRelease, helmArgum
   ];
 }
 
-/**
- * Installs Quorate for all namespaces. Throws where clusters are there already: it would take over what another
- * Quorate looks after.
- */
+/** Installs Quorate for all namespaces. Throws if clusters already exist, since another Quorate may manage them. */
 export async function install(kubectl: Kubectl, helm: Helm, chart: string[]): Promise<void> {
   const kinds = await presentKinds(kubectl);
   const present = kinds.length === 0 ? [] : await kubectl.list(kinds.join(), '--all-namespaces');
@@ -53,19 +50,19 @@ export async function install(kubectl: Kubectl, helm: Helm, chart: string[]): Pr
     kind: 'Namespace',
     metadata: { name: operatorNamespace, labels: testNamespaceLabels() },
   });
-  // The CRDs stay when a release goes, and may be there from an earlier one.
+  // CRDs survive an uninstall, so an earlier release may have left them.
   await helm('install', releaseName, '--take-ownership', ...chart);
 }
 
-/** Of the kinds of clusters, those that this Kubernetes knows. */
+/** The cluster kinds that this Kubernetes serves. */
 export async function presentKinds(kubectl: Kubectl): Promise<string[]> {
   const present = await kubectl.run('get', 'crds', '-o', 'name');
   return clusterKinds.filter((kind) => present.includes(`/${kind}\n`));
 }
 
-/** Takes away whatever tests and `install` have made; the CRDs, with all clusters, but for those of `kept`. */
+/** Deletes what the tests and `install` created, including the CRDs and their clusters, except the kinds in `kept`. */
 export async function cleanUp(kubectl: Kubectl, helm: Helm | undefined, kept: string[]): Promise<void> {
-  // Clusters first, as the ones they would miss are their operator's.
+  // Delete the clusters first, while their operator still runs.
   const made = (await presentKinds(kubectl)).filter((kind) => !kept.includes(kind));
   if (made.length > 0) await kubectl.run('delete', 'crds', ...made, '--timeout=60s');
   await helm?.('uninstall', releaseName, '--namespace', operatorNamespace, '--ignore-not-found', '--wait');

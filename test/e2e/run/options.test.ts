@@ -3,7 +3,7 @@ import { describe, test } from 'node:test';
 import { readOptions } from './options.ts';
 
 describe('the options of the end-to-end tests', () => {
-  test('an empty KUBECONFIG is none', () => {
+  test('an empty KUBECONFIG counts as unset', () => {
     assert.equal(readOptions([], { KUBECONFIG: '' }).kubeconfig, undefined);
   });
 
@@ -12,7 +12,7 @@ describe('the options of the end-to-end tests', () => {
     assert.deepEqual(helmArguments, ['--values', 'v.yaml', '--set', 'a=1', '--set', 'b=2']);
   });
 
-  test('names are those of files, and an option that there is not is refused', () => {
+  test('arguments are file names, and an unknown option is rejected', () => {
     assert.deepEqual(readOptions(['life', 'plan'], {}).only, ['life', 'plan']);
     assert.throws(() => readOptions(['--onyl', 'scale'], {}), /onyl/);
   });

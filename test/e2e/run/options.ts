@@ -23,14 +23,13 @@ export interface Options {
   hasChartDefaults: boolean;
   nextImage: string | undefined;
   fromRelease: string | undefined;
-  /** As helm takes them. */
   helmArguments: string[];
   only: string[];
   except: string[];
   auditLog: string | undefined;
 }
 
-/** Reads the command line; throws an error that says what is wrong with it. */
+/** Parses the command line; throws on a usage error. */
 export function readOptions(args: string[], environment: Record<string, string | undefined>): Options {
   const list = { type: 'string', multiple: true, default: [] as string[] } as const;
   const { values, positionals } = parseArgs({

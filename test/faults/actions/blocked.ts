@@ -3,7 +3,7 @@ import { conditionOf } from '../../e2e/stage.ts';
 import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
-/** Waits until the resource says that it is blocked, for this reason and with these words. */
+/** Waits until the resource is Blocked with this reason and message. */
 export const blocked = action(
   z.strictObject({ name: z.string().default(onlyCluster), reason: z.string(), naming: z.string() }),
   async (scene, { name, reason, naming }) => {

@@ -4,7 +4,7 @@ import { etcdCluster } from '../../e2e/stage.ts';
 import { onlyCluster } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
-/** Asks for a new cluster; a writer begins to write to it at once. */
+/** Creates a cluster and starts its writer at once. */
 export const create = action(
   z.strictObject({
     name: z.string().default(onlyCluster),

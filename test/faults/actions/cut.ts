@@ -5,7 +5,7 @@ import { action } from '../vocabulary.ts';
 
 export const linkChoice = z.strictObject({ worker: workerChoice, from: z.enum(peers) });
 
-/** Cuts workers off from Redis, NATS, the API or all members, until `mend`: connections stay, and nothing passes. */
+/** Partitions workers from Redis, NATS, the API or all members until `mend`. Connections stay open but pass no data. */
 export const cut = action(linkChoice, async ({ lane }, { worker, from }) => {
   for (const { links } of chooseWorkers(lane, worker)) links[from].cut();
 });

@@ -3,9 +3,8 @@ import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
 /**
- * Deletes the cluster's resource. What its writer has written is read once more just before. Where it is `held`, a
- * finalizer keeps the resource until all else is gone: the garbage collector waits for that, so what goes is deleted by
- * a worker and by nobody else.
+ * Verifies the writes, then deletes the cluster's resource. With `held`, a finalizer keeps the resource until its
+ * objects are gone, so that a worker deletes them and not the garbage collector.
  */
 export const deleteCluster = action(
   z.strictObject({ name: z.string().default(onlyCluster), held: z.boolean().default(false) }),

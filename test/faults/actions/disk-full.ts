@@ -8,11 +8,11 @@ import { action } from '../vocabulary.ts';
 
 const run = promisify(execFile);
 
-/** Less than a member's log of writes already has, and less than one that starts needs for it. */
+/** Smaller than a member's existing WAL, and than the WAL that a starting member allocates. */
 const memberBytes = 16 * 1024;
 const newcomerBytes = 8 * 1024 * 1024;
 
-/** Sets how long a file the process, and whatever it starts from then on, may write (setrlimit(2), RLIMIT_FSIZE). */
+/** Sets the maximum file size for the process and its future children (setrlimit(2), RLIMIT_FSIZE). */
 const limitFiles = (pid: number, limit: number | 'unlimited') =>
   run('prlimit', ['--pid', String(pid), `--fsize=${limit}:`]);
 
@@ -20,9 +20,8 @@ const limitNode = ({ lane }: Scene, limit: number | 'unlimited') =>
   limitFiles(lane.stack.process('sandbox').pid ?? 0, limit);
 
 /**
- * The disks of members are full until `freeDisk`: they cannot make files any longer, and whatever starts on the node
- * meanwhile can write no more than a little. etcd fails on the next write and when it starts again. A disk of the right
- * size would take the rights of root to mount.
+ * Simulates full disks until `freeDisk`, with a file size limit on the members and on anything that starts on the node.
+ * etcd fails on its next write and on restart. Mounting a small disk would need root.
  */
 export const fillDisk = action(
   z.strictObject({ name: z.string().default(onlyCluster), which: choice }),
@@ -34,7 +33,7 @@ export const fillDisk = action(
   },
 );
 
-/** There is room again. */
+/** Ends `fillDisk`. */
 export const freeDisk = action(
   z.strictObject({}),
   async (scene) => void (await limitNode(scene, 'unlimited')),

@@ -5,7 +5,7 @@ import { action } from '../vocabulary.ts';
 
 const signals = { kill: 'SIGKILL', freeze: 'SIGSTOP' } as const;
 
-/** Kills the processes of members or freezes them; the kubelet starts either again, the frozen when its probe fails. */
+/** Kills or freezes member processes. The kubelet restarts them; frozen ones when their probe fails. */
 export const hitMembers = action(
   z.strictObject({
     name: z.string().default(onlyCluster),

@@ -3,7 +3,7 @@ import { connectEtcd } from '../../../libs/engines/etcd/client/client.ts';
 import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
-/** Hands the leadership to the oldest member, so that which members go does not depend on an election. */
+/** Transfers leadership to the oldest member, so that the members to remove do not depend on an election. */
 export const lead = action(
   z.strictObject({ name: z.string().default(onlyCluster) }),
   async (scene, { name }) => {
@@ -18,7 +18,7 @@ export const lead = action(
       try {
         await client.moveLeader(ids[oldest] ?? '');
       } catch {
-        // Another may lead by now: asked again.
+        // The leader may have changed; retry.
       } finally {
         client.close();
       }

@@ -3,7 +3,7 @@ import { choice, hit } from '../run/members.ts';
 import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
-/** What the claims of members held is gone, and their processes end. The claims stay. */
+/** Wipes the members' volumes and kills their processes. The PVCs stay. */
 export const loseDisk = action(
   z.strictObject({ name: z.string().default(onlyCluster), which: choice }),
   async (scene, { name, which }) => {

@@ -3,7 +3,7 @@ import { choice, chooseMembers } from '../run/members.ts';
 import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
-/** Deletes the pods of members behind the back of Quorate, on request with their claims, and waits until they go. */
+/** Deletes member pods, optionally with their PVCs, and waits for the deletion. */
 export const losePod = action(
   z.strictObject({
     name: z.string().default(onlyCluster),
@@ -16,7 +16,8 @@ export const losePod = action(
     const pods = await chooseMembers(scene, cluster, which);
     const now = force ? ['--force', '--grace-period=0'] : [];
     const uids = pods.map((pod) => cluster.pod(pod).metadata.uid);
-    // In one command. Between two, a busy machine leaves the time to begin with a successor, which is given up when the pod goes.
+    // One command. Between two, a busy machine leaves time to start a replacement, which is abandoned when the pod
+    // goes.
     const kinds = claim ? 'persistentvolumeclaim,pod' : 'pod';
     await scene.stage.kubectl('delete', kinds, ...pods, '--wait=false', ...now);
     await cluster.until(`${pods.join(', ')} go`, () =>

@@ -4,12 +4,12 @@ import { type Entry, readJournal, readStrike, spendStrike } from '../hook/journa
 import { action } from '../vocabulary.ts';
 
 /**
- * The worker that was struck comes back: one that was killed starts again, one that was stopped wakes up and sends its
- * write late; what that is answered is noted. Fails where no worker was struck, unless that `mayBeNone`.
+ * Brings back the struck worker. A killed one restarts. A stopped one resumes and sends its write late, and the
+ * response is recorded. Fails if no worker was struck, unless `mayBeNone`.
  */
 export const release = action(
   z.strictObject({
-    /** How the report calls what was done meanwhile. */
+    /** The scenario's name in the report. */
     scenario: z.string().default('the plan'),
     mayBeNone: z.boolean().default(false),
   }),
@@ -32,7 +32,7 @@ export const release = action(
     const worker = lane.workers.find((each) => each.name === name);
     if (worker === undefined) throw new Error(`there is no worker ${name}`);
     if (readStrike(lane.hookFolder)?.do === 'kill') {
-      // It may be so shortly ago that we have not heard of it.
+      // It may have died too recently for us to have noticed.
       await worker.stop('SIGKILL');
       worker.start();
       struck.push({ scenario, number, write, how: 'killed' });

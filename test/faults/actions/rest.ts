@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { action } from '../vocabulary.ts';
 
-/** Lets a fault last, or begin at any moment: so long, or longer by chance up to `orMs`. */
+/** Sleeps for a fixed time, or a random one up to `orMs`, to prolong a fault or vary its start. */
 export const rest = action(
   z.strictObject({ ms: z.int().min(0), orMs: z.int().min(1).optional() }),
   async ({ random }, { ms, orMs = ms + 1 }) => {

@@ -8,14 +8,14 @@ import { endStateOf } from '../run/end-state.ts';
 import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
-/** Compares the cluster as it is now with what the same steps have led to in the undisturbed case of the sweep. */
+/** Compares the cluster with the result of the same steps in the sweep's undisturbed case. */
 export const sameEnd = action(
   z.strictObject({ scenario: z.string(), name: z.string().default(onlyCluster) }),
   async (scene, { scenario, name }) => {
     const { undisturbed, isUndisturbed } = scene;
     const subject = subjectOf(scene, name);
     if (isUndisturbed) {
-      // The last thing that is written for a new member, and clients do not wait for it.
+      // This is the last write for a new member, and clients do not wait for it.
       await until(
         `${scenario}: members are noted as begun`,
         () => subject.cluster.pods().every(isNotedAsBegun),
@@ -26,7 +26,7 @@ export const sameEnd = action(
     }
     const expected = undisturbed.get(scenario);
     const isSame = async () => isDeepStrictEqual(await endStateOf(scene, subject), expected);
-    // What clients do not wait for, such as the disruption budget, may follow a moment later.
+    // Objects that clients do not wait for, such as the PDB, may lag.
     await until(scenario, isSame, graceMs).catch(async () =>
       assert.deepEqual(await endStateOf(scene, subject), expected, `${scenario} has led to another end`),
     );

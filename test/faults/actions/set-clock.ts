@@ -8,8 +8,8 @@ import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
 /**
- * Sets the clocks of members to so much after the right time, or before where negative, until their processes end, and
- * waits until they answer by it. Only the sandbox's members are processes of this machine.
+ * Skews member clocks (negative: behind) until their processes exit, and waits until their responses show it. Sandbox
+ * only, where members are local processes.
  */
 export const setClock = action(
   z.strictObject({
@@ -28,7 +28,7 @@ export const setClock = action(
   },
 );
 
-/** How far a member's clock is ahead of ours, to the second: `Date` is when an answer was sent (RFC 9110, 6.6.1). */
+/** How far a member's clock is ahead, to the second, from the `Date` header (RFC 9110, 6.6.1). */
 async function skewOf(pod: KubeObject): Promise<number> {
   const { podIP } = pod['status'] as { podIP?: string };
   const answer = await fetch(`http://${podIP}:${clientPort}/version`);

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { chooseWorkers, workerChoice } from '../run/choose-workers.ts';
 import { action } from '../vocabulary.ts';
 
-/** Starts workers, those that run anew, on request with a clock that is off by so much. */
+/** Starts or restarts workers, optionally with clock skew. */
 export const start = action(
   z.strictObject({ which: workerChoice, clockSkewMs: z.int().default(0) }),
   async (scene, { which, clockSkewMs }) => {

@@ -3,8 +3,8 @@ import { beginJournal } from '../hook/journal.ts';
 import { action } from '../vocabulary.ts';
 
 /**
- * From here on the writes of all workers are counted, and the worker that comes to the n-th is struck, right before it
- * is sent or when it is answered. It stays as it is until `release`.
+ * Counts the writes of all workers from now on, and kills or stops the worker at the n-th: just before the request or
+ * on the response. It stays down until `release`.
  */
 export const strike = action(
   z

@@ -3,7 +3,7 @@ import { untilHit as wait } from '../run/members.ts';
 import { onlyCluster } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
-/** Waits until every member that was hit shows it: its process was started again, or its pod is gone. */
+/** Waits until every member that was hit has restarted or lost its pod. */
 export const untilHit = action(
   z.strictObject({
     name: z.string().default(onlyCluster),

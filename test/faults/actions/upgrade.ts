@@ -3,7 +3,7 @@ import { newerVersion } from '../../support/etcd-versions.ts';
 import { onlyCluster, subjectOf } from '../run/scene.ts';
 import { action } from '../vocabulary.ts';
 
-/** Asks for the newer version of etcd that tests have. */
+/** Upgrades to the newer etcd test version. */
 export const upgrade = action(
   z.strictObject({ name: z.string().default(onlyCluster) }),
   async (scene, { name }) => {

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { createKubectl, type Kubectl } from '../../e2e/bench/kubectl.ts';
 import { check } from '../vocabulary.ts';
 
-/** The API never got more requests in a second, by all of Quorate and the test together, on an average of five. */
+/** API requests per second, from Quorate and the test together, stay within the limit, averaged over five seconds. */
 export const calm = check(
   z.strictObject({ requestsPerSecond: z.int().min(1) }),
   ({ lane: { stack, programs }, afterwards, remark }, { requestsPerSecond }) => {
@@ -18,7 +18,7 @@ export const calm = check(
         const now = count === undefined ? undefined : { count, atMs: performance.now() };
         if (last && now) rates.push(((now.count - last.count) * 1000) / Math.max(1000, now.atMs - last.atMs));
         last = now;
-        // Woken early only by the end.
+        // Only stopping aborts the sleep.
         await sleep(5000, undefined, { signal: stop.signal }).catch(() => {});
       }
     })();
@@ -26,7 +26,7 @@ export const calm = check(
       stop.abort();
       await watching;
     };
-    // Also where a step has failed and nothing is checked any more.
+    // Also stop if a step fails and the checks are skipped.
     afterwards(end);
     return async () => {
       await end();
@@ -37,7 +37,7 @@ export const calm = check(
   },
 );
 
-/** `undefined` while the API does not answer. */
+/** `undefined` while the API does not respond. */
 async function requestCount(kubectl: Kubectl): Promise<number | undefined> {
   const text = await kubectl.run('get', '--raw', '/metrics').catch(() => undefined);
   const counts = text?.split('\n').filter((line) => line.startsWith('apiserver_request_total{'));

@@ -4,7 +4,7 @@ import { isGoing, restartsOf } from '../../e2e/look.ts';
 import type { Scene } from '../run/scene.ts';
 import { check } from '../vocabulary.ts';
 
-/** No pod of a cluster was ever deleted, and no process of one ever started again. */
+/** No member pod was deleted and no member restarted. */
 export const membersUntouched = check(z.strictObject({}), (scene) => () => assertUntouchedSoFar(scene));
 
 export function assertUntouchedSoFar({ subjects, watched }: Scene): void {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { z } from 'zod';
 import { check } from '../vocabulary.ts';
 
-/** From its first acknowledged write on, no cluster was without one for longer than that. */
+/** After its first acknowledged write, no cluster paused writes for longer than the limit. */
 export const served = check(
   z.strictObject({ longestPauseMs: z.int().min(1) }),
   (scene, { longestPauseMs }) => {

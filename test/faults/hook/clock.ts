@@ -1,4 +1,4 @@
-/** Sets this process's clock forward, or back where negative. Timers and `performance.now` go on as they are. */
+/** Skews this process's wall clock (negative: behind). Timers and `performance.now` are unaffected. */
 export function shiftClock(skewMs: number): void {
   const RealDate = Date;
   const now = () => RealDate.now() + skewMs;

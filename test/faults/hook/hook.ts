@@ -3,8 +3,8 @@ import { connectThroughTunnel } from './tunnel.ts';
 import { followWrites } from './writes.ts';
 
 /**
- * Loaded into a worker before its own code (`node --import`), so that the worker itself knows nothing of faults: notes
- * each of its writes and strikes it at one, sends its connections to members through a tunnel, and shifts its clock.
+ * Preloaded into a worker (`node --import`), so that the worker has no fault injection code. Journals its writes, kills
+ * or stops it at one, tunnels its connections to members, and skews its clock.
  */
 export interface HookOptions {
   /** Where the journal is. */
@@ -15,7 +15,7 @@ export interface HookOptions {
   clockSkewMs: number;
 }
 
-/** The variable that brings them. */
+/** The environment variable with the options. */
 export const hookVariable = 'QUORATE_TEST_HOOK';
 
 const given = process.env[hookVariable];

@@ -2,22 +2,22 @@ import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * The files by which the runner and the hooks in its workers speak. They are read and written in place, without a
- * promise between, so that what a worker has noted is there whatever becomes of it in the next instant.
+ * The files through which the runner and the worker hooks communicate. I/O is synchronous, so an entry survives if the
+ * worker is killed right after.
  */
 
-/** A line of the journal: a write is about to be sent, was answered, or the process that sends it was struck. */
+/** A journal line: a write is about to be sent, got a response, or its process was struck. */
 export type Entry =
   | { is: 'sent'; write: string; worker: string }
   | { is: 'answered'; number: number; answer: string; worker: string }
   | { is: 'struck'; number: number; worker: string };
 
-/** What is to happen at a write of the workers, counted from 1 since the journal was begun. */
+/** The fault to inject at a write, counted from 1 since the start of the journal. */
 export interface Strike {
   nth: number;
   /** Only writes whose description contains this are counted. */
   of?: string | undefined;
-  /** Before it is sent, or when it is answered and the worker has not seen the answer yet. */
+  /** Before the request is sent, or after the response arrives but before the worker sees it. */
   moment: 'before' | 'after';
   do: 'kill' | 'stop';
 }
@@ -26,7 +26,6 @@ const journalPath = (folder: string) => join(folder, 'journal');
 const strikePath = (folder: string) => join(folder, 'strike');
 const spentPath = (folder: string) => join(folder, 'spent');
 
-/** Begins a new journal, with a strike or none. */
 export function beginJournal(folder: string, strike: Strike | undefined): void {
   rmSync(strikePath(folder), { force: true });
   writeFileSync(journalPath(folder), '');
@@ -34,7 +33,7 @@ export function beginJournal(folder: string, strike: Strike | undefined): void {
   if (strike) writeFileSync(strikePath(folder), JSON.stringify(strike));
 }
 
-/** Whether the caller is the first to ask. A strike hits one worker, or the runner calls it off: never both. */
+/** True for the first caller only: a strike either hits one worker or is cancelled by the runner. */
 export function spendStrike(folder: string): boolean {
   try {
     writeFileSync(spentPath(folder), '', { flag: 'wx' });

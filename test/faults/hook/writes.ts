@@ -11,20 +11,19 @@ import {
   spendStrike,
 } from './journal.ts';
 
-/** What undici tells of a request on its diagnostics channels. */
+/** A request as published on undici's diagnostics channels. */
 interface HttpRequest {
   method: string;
   path: string;
   body?: unknown;
 }
 
-/** The calls of etcd that change something. */
+/** The mutating etcd calls. */
 const memberCalls = /\/etcdserverpb\.(?:Cluster\/(Member(?:Add|Promote|Remove))|Maintenance\/(MoveLeader))$/;
 
 /**
- * Notes each write of this process, to the Kubernetes API and to members, before it is sent and when it is answered,
- * and strikes the process at the one that is asked for. It learns of them from what undici and Node themselves tell
- * on their diagnostics channels.
+ * Journals the request and response of each write to the Kubernetes API or a member, and injects the fault at the
+ * chosen one. Uses the diagnostics channels of undici and Node.
  */
 export function followWrites({ folder, worker }: Pick<HookOptions, 'folder' | 'worker'>): void {
   const numbers = new WeakMap<object, number>();
@@ -41,7 +40,7 @@ export function followWrites({ folder, worker }: Pick<HookOptions, 'folder' | 'w
     process.kill(process.pid, strike.do === 'kill' ? 'SIGKILL' : 'SIGSTOP');
   };
   const sent = (request: object, write: string) => {
-    // etcd refuses a change of its members for a while, and it is asked again and again: that is one write.
+    // etcd rejects membership changes for a while. The retries count as one write.
     const isAgain = !write.includes(' ') && lastWrite(readJournal(folder)) === write;
     if (!isAgain) note(folder, { is: 'sent', write, worker });
     const { all } = countWrites(readJournal(folder), undefined);
@@ -59,7 +58,7 @@ export function followWrites({ folder, worker }: Pick<HookOptions, 'folder' | 'w
     if (number !== undefined) strikeAt(number, 'after');
   };
 
-  // Published where the very next thing is to write the request to its connection: whoever wakes up there sends it.
+  // Published just before the request is written to the socket, so a worker that resumes here sends it.
   subscribe('undici:client:sendHeaders', (message) => {
     const { request } = message as { request: HttpRequest };
     if (request.method !== 'GET') sent(request, describeRequest(request));
@@ -73,13 +72,13 @@ export function followWrites({ folder, worker }: Pick<HookOptions, 'folder' | 'w
     const { request, error } = message as { request: HttpRequest; error: Error };
     answered(request, `no answer: ${error.message}`);
   });
-  // Node has the whole call by then, and sends it when it comes to its next event.
+  // Node has buffered the whole call by then, and sends it on its next event.
   subscribe('http2.client.stream.bodyChunkSent', (message) => {
     const { stream } = message as { stream: ClientHttp2Stream };
     const [, change, other] = memberCalls.exec(String(stream.sentHeaders?.[':path'])) ?? [];
     const call = change ?? other;
     if (call === undefined || numbers.has(stream)) return;
-    // gRPC says how a call went at its end, in trailers, or at once in the headers where there is nothing else.
+    // The gRPC status is in the trailers, or in the headers of a trailers-only response.
     let answer: string | undefined;
     const hear = (said: IncomingHttpHeaders) => {
       answer = said['grpc-status'] === undefined ? answer : `gRPC status ${said['grpc-status']}`;
@@ -89,7 +88,7 @@ export function followWrites({ folder, worker }: Pick<HookOptions, 'folder' | 'w
     stream.on('close', () => answered(stream, answer ?? 'no answer'));
     sent(stream, call);
   });
-  // The member has carried the call out when the first of its answer comes, unless that is all and says why not.
+  // The call has taken effect when the response starts, unless that is a trailers-only error.
   subscribe('http2.client.stream.finish', (message) => {
     const { stream, headers } = message as { stream: ClientHttp2Stream; headers: IncomingHttpHeaders };
     if (headers['grpc-status'] === undefined) strikeAfter(stream);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { Schema } from '../../../libs/sandbox/api/schema.ts';
 
-/** Values that no schema of such a field allows, each kind for itself; `undefined` where there are none. */
+/** Values that a field's schema forbids, by category; `undefined` if there are none. */
 
 const types: Record<string, fc.Arbitrary<unknown>> = {
   string: fc.string({ minLength: 1 }),
@@ -16,7 +16,6 @@ const types: Record<string, fc.Arbitrary<unknown>> = {
   }),
 };
 
-/** A value of another type. */
 export function ofAnotherType({ type }: Schema): fc.Arbitrary<unknown> | undefined {
   if (type === undefined) return undefined;
   const others = Object.entries(types).filter(
@@ -48,7 +47,7 @@ export function outOfBounds(schema: Schema): fc.Arbitrary<unknown> | undefined {
   return beyond.length === 0 ? undefined : fc.oneof(...beyond);
 }
 
-/** Numbers at and beyond the edges of what Go and JavaScript can hold, as they are written. */
+/** Literals at and beyond the numeric limits of Go and JavaScript. */
 export const hugeNumbers = [
   '2147483648',
   '-2147483649',
@@ -65,7 +64,7 @@ export const hugeNumbers = [
   '0.1e1',
 ];
 
-/** Texts that are long, or of characters that most programs never meet. */
+/** Strings that are long or have unusual characters. */
 export const oddTexts: fc.Arbitrary<string> = fc.oneof(
   fc.constantFrom(1000, 20_000, 70_000, 300_000, 1_200_000).map((length) => 'x'.repeat(length)),
   fc.constantFrom(
@@ -85,7 +84,7 @@ export const oddTexts: fc.Arbitrary<string> = fc.oneof(
   fc.string({ unit: 'binary', minLength: 1, maxLength: 40 }),
 );
 
-/** Names that every object in JavaScript seems to have, and some that are nearly right. */
+/** Object.prototype names, and near misses of known names. */
 export const unknownNames = (known: string[]): fc.Arbitrary<string> =>
   fc.oneof(
     fc.constantFrom('__proto__', 'constructor', 'toString', 'hasOwnProperty', 'then', 'length'),

@@ -13,7 +13,7 @@ export interface Case {
   number: number;
   family: string;
   verb: Verb;
-  /** Whether unknown and doubled fields are refused, as kubectl asks for, or only warned of. */
+  /** Whether unknown and duplicate fields are rejected, as with kubectl, or only cause a warning. */
   validation: 'Strict' | 'Warn';
   expected: Expected;
   edits: Edit[];
@@ -39,7 +39,7 @@ function anyCase(definition: Definition, present: object): fc.Arbitrary<Omit<Cas
     arbitrary: fc.record({ verb, validation, edit }).map(({ edit: one, ...rest }) => ({
       ...rest,
       family: name,
-      // What an apply leaves out stays as others have set it.
+      // A field that an apply omits keeps the value of other field managers.
       expected: name === 'missing' && rest.verb === 'apply' ? ('either' as const) : expected,
       edits: [one],
     })),
@@ -82,14 +82,13 @@ function anyCase(definition: Definition, present: object): fc.Arbitrary<Omit<Cas
   );
 }
 
-/** What is sent for a case. */
 export interface Sent {
   method: 'PATCH' | 'PUT';
   contentType: string;
   body: string;
 }
 
-/** The request of a case. `manifest` is what a person has applied, `live` what the API has now. */
+/** The request of a case. `manifest` is what the user applied, `live` what the API has now. */
 export function requestOf({ verb, edits, textEdit }: Case, manifest: object, live: object): Sent {
   const base = verb === 'replace' ? live : manifest;
   const wanted = edits.reduce(edited, base);
@@ -106,13 +105,13 @@ export function requestOf({ verb, edits, textEdit }: Case, manifest: object, liv
   }
 }
 
-/** The words of which one must stand in an answer about the case. */
+/** A response about the case must contain one of these names. */
 export function namesOf({ edits }: Case): string[] {
   return edits.map(({ path }) => lastNameOf(path));
 }
 
 const lastNameOf = (path: Path): string => {
-  // A key that nobody could print is known by the map that it stands in.
+  // An unprintable key is identified by its map.
   const name = String(path.findLast((part) => typeof part === 'string'));
   return /^[\w./-]{1,100}$/.test(name) ? name : String(path.at(-2));
 };

@@ -12,7 +12,7 @@ export interface Definition {
   spec: Schema;
 }
 
-/** The definitions that Quorate brings, as they are installed. */
+/** Quorate's CRDs, as installed. */
 export function readDefinitions(): Definition[] {
   return globSync('deploy/crds/*.yaml').sort().map(readDefinition);
 }
@@ -36,14 +36,14 @@ function readDefinition(path: string): Definition {
 
 export type Path = (string | number)[];
 
-/** A place in a resource, what the schema says of it, and whether it must be there. */
+/** A path in a resource, its schema, and whether it is required. */
 export interface Site {
   path: Path;
   schema: Schema;
   required: boolean;
 }
 
-/** Every place that the schema names, an entry of each map and list included. */
+/** Every path in the schema, including one entry of each map and list. */
 export function sitesOf(schema: Schema, path: Path, required = true): Site[] {
   const inner = Object.entries(schema.properties ?? {}).flatMap(([name, property]) =>
     sitesOf(property, [...path, name], schema.required?.includes(name) === true),

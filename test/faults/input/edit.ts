@@ -1,12 +1,12 @@
 import type { Path } from './definition.ts';
 
-/** A change of one place in a resource; without a value, what is there is taken away. */
+/** A change at one path of a resource. No value means removal. */
 export interface Edit {
   path: Path;
   value?: unknown;
 }
 
-/** JSON as it is to be written, where no value of JavaScript stands for it, e.g. a number beyond its range. */
+/** Literal JSON that no JavaScript value represents, e.g. an out-of-range number. */
 export class Raw {
   readonly json: string;
   constructor(json: string) {
@@ -16,7 +16,7 @@ export class Raw {
 
 type Container = Record<string | number, unknown>;
 
-/** The document with the edit made; what leads to its place is made where it is missing. */
+/** Applies the edit, creating missing parents. */
 export function edited(document: object, { path, value }: Edit): object {
   const result = structuredClone(document) as Container;
   let at = result;
@@ -35,7 +35,7 @@ export function edited(document: object, { path, value }: Edit): object {
 const isContainer = (value: unknown, isList: boolean): boolean =>
   typeof value === 'object' && value !== null && !(value instanceof Raw) && Array.isArray(value) === isList;
 
-/** Also for a field that is named `__proto__`, which an assignment would not make. */
+/** Also works for `__proto__`, unlike an assignment. */
 function set(at: Container, field: string | number, value: unknown): void {
   if (Array.isArray(at)) at[Number(field)] = value;
   else Object.defineProperty(at, field, { value, writable: true, enumerable: true, configurable: true });

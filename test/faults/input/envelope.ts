@@ -15,7 +15,7 @@ const around = (expected: Expected, path: Edit['path'], values: unknown[]): Arou
 
 const long = 'x'.repeat(300_000);
 
-/** Who an object is, and what no client writes. */
+/** The object's identity, and server-set fields. */
 export function metadataEdits({ group }: Definition): fc.Arbitrary<Around> {
   return fc.constantFrom(
     ...around('refused', ['apiVersion'], [`${group}/v9`, 'v1', 'x/y/z', 7, [], '']),
@@ -61,7 +61,7 @@ export function metadataEdits({ group }: Definition): fc.Arbitrary<Around> {
   ) as fc.Arbitrary<Around>;
 }
 
-/** What we remember about a cluster in its annotations, lost, torn or contradicted. */
+/** The stored state in the annotations: missing, truncated or inconsistent. */
 export function annotationEdits(): fc.Arbitrary<Around> {
   const notes = fc.record(
     {

@@ -14,8 +14,8 @@ import { readDefinitions } from './definition.ts';
 import { edited, write } from './edit.ts';
 
 /**
- * The bad input of input.test.ts for every kind, in the simulator, and with no API server that refuses any of it first. No reconcile
- * fails in a way that Quorate has no name for. An invalid spec blocks its resource, and nothing is written for it.
+ * The bad input of input.test.ts for every kind, in the simulator, with no API server to reject it first. No reconcile
+ * may fail with an unclassified error. An invalid spec blocks its resource, and nothing is written for it.
  */
 
 const seed = Number(process.env['FAULTS_SEED'] ?? 1);
@@ -35,7 +35,7 @@ const mysqlBackup = {
   storageProvider: { s3 },
 };
 
-/** A valid spec of each kind that is no database. */
+/** A valid spec for each non-database kind. */
 const requests: Record<string, object> = {
   'Backup.quorate.io': { cluster: { kind: 'Postgres', name: 'db' }, to },
   'Restore.quorate.io': { from: { kind: 'Postgres', location: 'a', to }, cluster: { name: 'db', spec: {} } },

@@ -4,7 +4,7 @@ import { type Definition, type Site, sitesOf } from './definition.ts';
 import { type Edit, Raw } from './edit.ts';
 import { plausible } from './plausible.ts';
 
-/** What must become of an edit: `either` where only a cluster can tell, or where it depends on the way it is sent. */
+/** The expected outcome: `either` if it depends on the cluster or on the verb. */
 export type Expected = 'refused' | 'accepted' | 'either';
 
 /** Edits of one kind, made from the schema alone. */
@@ -95,7 +95,7 @@ export function familiesOf(definition: Definition, present: object): Family[] {
   ];
 }
 
-/** Whether a field can be set by itself: what has to stand beside it in objects that are absent would be missed, too. */
+/** Whether a field can be set alone, without creating a parent that lacks its required fields. */
 function standsAlone(spec: Site['schema'], present: object, path: Site['path']): boolean {
   let [schema, value]: [Site['schema'] | undefined, unknown] = [spec, present];
   for (const part of path.slice(1)) {
@@ -122,7 +122,7 @@ const unknownAt = ({ path, schema }: Site): fc.Arbitrary<Edit> =>
     .tuple(unknownNames(Object.keys(schema.properties ?? {})), fc.jsonValue({ maxDepth: 2 }))
     .map(([name, value]): Edit => ({ path: [...path, name], value: value ?? 'null' }));
 
-/** Whether the schema lets any field into such an object. */
+/** Whether the schema allows unknown fields. */
 const isFree = (schema: Site['schema']): boolean => schema['x-kubernetes-preserve-unknown-fields'] === true;
 
 const isOpen = ({ schema }: Pick<Site, 'schema'>): boolean =>

@@ -12,29 +12,28 @@ import { type Lane, openLane } from './lane.ts';
 import { openSender } from './send.ts';
 
 /**
- * Bad input, generated from the schemas of the CustomResourceDefinitions and done to running clusters: each case is
- * refused with the field's name, or done, or told by a condition; no process ends, no member is harmed, and no
- * acknowledged write is lost.
+ * Applies bad input, generated from the CRD schemas, to running clusters. Each case is rejected with the field's name,
+ * applied, or reported in a condition. No process exits, no member is harmed, and no acknowledged write is lost.
  *
- * FAULTS_CASES: how many cases for each definition; FAULTS_SEED: another seed; FAULTS_CASE: this case alone.
+ * FAULTS_CASES: cases per CRD; FAULTS_SEED: the seed; FAULTS_CASE: run only this case.
  */
 const seed = Number(process.env['FAULTS_SEED'] ?? 1);
 const only = process.env['FAULTS_CASE'];
-/** Where the counts are to be written, for the report of a whole run. */
+/** Where to write the counts for the report of a full run. */
 const reportPath = process.env['FAULTS_REPORT'];
 const count = Number(process.env['FAULTS_CASES'] ?? 200);
 const first = only === undefined ? 0 : Number(only);
 const numbers = Array.from({ length: only === undefined ? count : 1 }, (_, index) => first + index);
-/** More say the same. */
+/** Further failures add no information. */
 const mostFailures = 20;
 
 const seen = await openStage({ servers: [servers] });
 const { stage } = seen;
 
-/** Every eighth case is done to a cluster of three. */
+/** Every eighth case runs on a three-member cluster. */
 const isOfThree = (number: number) => number % 8 === 0;
 
-/** The clusters here, and the clients that write to them, are etcd's. The other kinds are in every-kind.test.ts. */
+/** The clusters and writers here are etcd. every-kind.test.ts covers the other kinds. */
 for (const definition of readDefinitions().filter(({ kind }) => kind === 'EtcdCluster')) {
   test(`${definition.kind}: ${numbers.length} bad or odd resources, seed ${seed}`, {
     timeout: 1_800_000,
@@ -86,7 +85,7 @@ for (const definition of readDefinitions().filter(({ kind }) => kind === 'EtcdCl
     const single = numbers.filter((number) => !isOfThree(number)).values();
     const triple = numbers.filter(isOfThree).values();
     const lanes = Math.min(5, Math.ceil(numbers.length / 40));
-    // All of them end before the test does: what they stand on goes with it.
+    // Wait for all lanes, because their environment ends with the test.
     const ended = await Promise.allSettled([
       ...Array.from({ length: lanes }, (_, index) => work(`one-${index + 1}`, 1, single)),
       work('three', 3, triple),
@@ -105,7 +104,7 @@ function tableOf(kind: string, counts: Map<string, number>): string {
   return [`| ${kind} | outcome | cases |`, '|---|---|---|', ...rows, ''].join('\n');
 }
 
-/** One edit of the case that fails alone, where there is one. */
+/** Shrinks the case to a single failing edit, if there is one. */
 async function smallestOf(lane: Lane, given: Case): Promise<Case> {
   if (given.edits.length < 2) return given;
   for (const edit of given.edits) {
@@ -114,7 +113,7 @@ async function smallestOf(lane: Lane, given: Case): Promise<Case> {
     try {
       await lane.run(smaller);
     } catch {
-      // It fails as well: that is what is looked for.
+      // The smaller case fails too.
       return smaller;
     }
   }

@@ -6,30 +6,28 @@ import { type Path, pathText } from './definition.ts';
 import { Raw } from './edit.ts';
 import type { Answer } from './send.ts';
 
-/** What became of a case, as it is counted. */
 export type Outcome =
-  /** The API answered that it is wrong. */
+  /** The API rejected it. */
   | 'refused'
-  /** Nothing is another than before: what was sent means the same. */
+  /** The edit is equivalent to the current state. */
   | 'no change'
-  /** A field that nobody knows was left out, and the answer warned of it. */
+  /** An unknown field was dropped with a warning. */
   | 'warned'
-  /** It has been done. */
+  /** The edit was applied. */
   | 'converged'
   /** A condition names the field. */
   | 'reported';
 
-/** What is wrong with the answer of the API, if anything. Pure. */
+/** What is wrong with the API's response, if anything. Pure. */
 export function faultOfAnswer(given: Case, { status, body, warnings }: Answer): string | undefined {
   const said = `${status} ${body.slice(0, 600)}`;
   if (status >= 500) return `the API broke: ${said}`;
   if (status >= 400) {
     if (given.expected === 'accepted') return `it was refused, and is right: ${said}`;
-    // A parser cannot say in which field it was when a text ended to be JSON.
-    // A conflict is about the object as a whole.
+    // A JSON syntax error names no field, and a conflict concerns the whole object.
     const isNamed =
       status === 409 || given.textEdit !== undefined || given.edits.some(({ value }) => value instanceof Raw);
-    // Or it names one within what was sent, in quotes.
+    // Or the message quotes a field nested in the value.
     const within = given.edits.flatMap(({ value }) => fieldsIn(value)).filter((name) => name !== '');
     const names = [...namesOf(given), ...within.map((name) => `\\"${name}\\"`)];
     if (!isNamed && !names.some((name) => body.toLowerCase().includes(name.toLowerCase())))
@@ -56,7 +54,7 @@ const fieldsIn = (value: unknown): string[] =>
         ...fieldsIn(inner),
       ]);
 
-/** Server-side fields of the metadata, and the status, are nobody's to write here, in any Kubernetes. */
+/** Clients cannot write server-set metadata or the status here, in any Kubernetes. */
 const isOfClients = ([first, second]: Path): boolean =>
   first === 'spec' || (first === 'metadata' && second === 'annotations') || first === 'extra';
 
@@ -82,11 +80,11 @@ export function changedFields(before: unknown, after: unknown): string[] {
     .sort();
 }
 
-/** What asks for nothing is as good as absent. */
+/** An empty value counts as absent. */
 function flat(spec: unknown): Map<string, unknown> {
   const { pod = {}, ...rest } = spec as { pod?: object };
   const ofPod = Object.entries(pod).map(([name, value]) => [`pod.${name}`, value] as const);
-  // In a pod, what is empty further inside may mean something to Kubernetes, as a selector that selects all.
+  // In a pod, a nested empty value can be meaningful, e.g. a selector that matches everything.
   const hasParts = (value: unknown) => Object.keys(value ?? {}).length > 0;
   return new Map([
     ...Object.entries(rest).filter(([, value]) => !isNothing(value)),
@@ -101,7 +99,7 @@ const isNothing = (value: unknown): boolean =>
     value !== null &&
     Object.values(value).every((inner) => typeof inner === 'object' && isNothing(inner)));
 
-/** Where a resource is with its present spec; `undefined` while that is not known. Pure. */
+/** The resource's state for its current spec; `undefined` while unknown. Pure. */
 export function stateOf(resource: KubeObject | undefined): 'blocked' | 'paused' | 'settled' | undefined {
   if (!resource) return undefined;
   const status = statusOf(resource);
@@ -118,7 +116,7 @@ export function stateOf(resource: KubeObject | undefined): 'blocked' | 'paused' 
 export const isTold = (resource: KubeObject, field: string): boolean =>
   statusOf(resource).conditions?.some(({ message }) => message.includes(`spec.${field}`)) === true;
 
-/** What of an accepted change neither has an effect nor is told by a condition. Pure. */
+/** The changed fields that have no effect and that no condition reports. Pure. */
 export function ignoredFields(resource: KubeObject, changed: string[]): string[] {
   const status = statusOf(resource);
   const spec = resource['spec'] as Record<string, unknown>;
@@ -126,17 +124,17 @@ export function ignoredFields(resource: KubeObject, changed: string[]): string[]
     size: () => status.size === spec['size'],
     version: () => status['currentVersion'] === String(spec['version']).replace(/^v/, ''),
     paused: () => status['controlPaused'] === spec['paused'],
-    // What they say is for backups, and for the time when the cluster is deleted or a node is lost.
+    // These only matter for backups, cluster deletion or node loss.
     backup: () => true,
     storage: () => true,
     replaceAfter: () => true,
   };
-  // What is blocked or paused as a whole needs to say only why.
+  // A blocked or paused resource only needs to say why.
   const state = stateOf(resource);
   if (state === 'paused') return [];
   if (state === 'blocked') {
     const message = conditionOf(resource, 'Blocked')?.message ?? '';
-    // Where the API refuses a pod for its labels, it names them by their place there: `metadata.labels`.
+    // The API reports bad labels by their path in the pod: `metadata.labels`.
     const names = (field: string) => [field, field.replace(/^pod\./, 'metadata.')];
     return changed.flatMap(names).some((name) => message.includes(name)) ? [] : changed;
   }

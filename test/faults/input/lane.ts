@@ -12,17 +12,17 @@ import { type Definition, pathText } from './definition.ts';
 import { changedFields, faultOfAnswer, ignoredFields, isTold, type Outcome, stateOf } from './judge.ts';
 import type { Answer, Sender } from './send.ts';
 
-/** One running cluster to which one case after the other is done. */
+/** A running cluster on which cases run one at a time. */
 export interface Lane {
-  /** Does it, looks at what becomes of it, and takes it back. Throws saying what is wrong. */
+  /** Applies the case, checks the outcome and reverts it. Throws on a violation. */
   run(given: Case): Promise<Outcome>;
-  /** Another cluster in the place of this one, which a case has spoiled. */
+  /** Replaces a cluster that a case has broken. */
   renew(): Promise<void>;
-  /** Ends the writing, and fails where an acknowledged write is gone. */
+  /** Stops the writer, and fails if an acknowledged write is lost. */
   finish(): Promise<void>;
 }
 
-/** How long a cluster has to come to rest after a case, and after it was taken back. */
+/** How long a cluster may take to settle after a case or its revert. */
 const patienceMs = 60_000;
 
 export async function openLane(
@@ -54,7 +54,7 @@ export async function openLane(
     return sender.send({ method, path: `${pathOf()}?${query}`, contentType, body });
   }
 
-  /** Waits for a pass that has read this state of the resource, and for what its record leads to. */
+  /** Waits for a reconcile of this resource version, and for the effects of its record. */
   async function rested({ resourceVersion }: KubeObject['metadata']): Promise<KubeObject> {
     const hasRead = () =>
       watched
@@ -70,13 +70,13 @@ export async function openLane(
     return resource;
   }
 
-  /** Puts the resource back as it was, whatever happened to it meanwhile, and waits until all is well again. */
+  /** Restores the resource and waits until the cluster is healthy. */
   async function takeBack(before: KubeObject, isOfAnnotations: boolean): Promise<void> {
     const put = () =>
       until(`${cluster.name} is put back`, async () => {
         const { name: known, resourceVersion, annotations: present = {} } = (await read()).metadata;
         const { labels = {}, annotations: old = {} } = before.metadata;
-        // Numbers that were given meanwhile are spent, and only this annotation knows of them.
+        // Member numbers assigned meanwhile must not be reused, and only this annotation records them.
         const notes = isOfAnnotations ? old[notesAnnotation] : present[notesAnnotation];
         const annotations = { ...old, ...(notes !== undefined && { [notesAnnotation]: notes }) };
         const restored = {
@@ -92,7 +92,7 @@ export async function openLane(
         return status === 200 && (JSON.parse(body) as KubeObject);
       });
     await rested((await put()).metadata);
-    // Pods are watched apart from their resource, and what is told of either may come later than of the other.
+    // Pods and the resource have separate watches, and either may lag.
     const isWell = () =>
       stateOf(watched.resource(cluster.name)) === 'settled' &&
       conditionOf(watched.resource(cluster.name), 'SpecApplied')?.status === 'True' &&
@@ -101,7 +101,7 @@ export async function openLane(
     await cluster.until('all is as before', isWell, patienceMs);
   }
 
-  /** By pod: its processes. A member that was removed may end, and be started again, before its pod is gone. */
+  /** Processes by pod. A removed member may exit and restart before its pod is gone. */
   const processes = () => {
     const staying = cluster.pods().filter((pod) => !isGoing(pod));
     return new Map(staying.map((pod) => [pod.metadata.name, processOf(pod)]));
@@ -117,7 +117,7 @@ export async function openLane(
     untouched(judged(before), judged(processes()), sizeMayDiffer);
   }
 
-  /** What is nested too deep is told by the field around it, e.g. `spec.pod.tolerations`. */
+  /** Excessive nesting is reported by the enclosing field, e.g. `spec.pod.tolerations`. */
   const names = (given: Case) => [
     ...namesOf(given),
     ...given.edits.filter(({ path }) => path.length > 3).map(({ path }) => pathText(path.slice(0, 3))),
@@ -149,7 +149,7 @@ export async function openLane(
       const before = await read();
       const ran = processes();
       let answer = await send(given, before);
-      // Whoever is told of a conflict reads again: status is written all the time.
+      // Reread and retry on conflict, since the status is written all the time.
       for (let again = 0; again < 5 && answer.status === 409 && given.verb === 'replace'; again++)
         answer = await send(given, await read());
       const fault = faultOfAnswer(given, answer);
@@ -169,7 +169,7 @@ export async function openLane(
         if (fault) throw new Error(fault);
         outcome = await judge(given, before, stored);
         const asked = changedFields(before['spec'], stored['spec']);
-        // These reach the running members, one after another.
+        // These fields cause a rolling update.
         if (!asked.some((field) => /^(version|repository|pod)\b/.test(field)))
           assertUntouched(ran, stored, asked.includes('size'));
       } finally {
@@ -187,7 +187,7 @@ export async function openLane(
   };
 }
 
-/** Whether nothing was changed that anybody would notice: a list of managers is nobody's wish. */
+/** Whether nothing changed, ignoring managedFields. */
 const isSame = (one: KubeObject, other: KubeObject): boolean =>
   (['labels', 'annotations', 'finalizers', 'ownerReferences'] as const).every((field) =>
     isDeepStrictEqual(one.metadata[field] ?? {}, other.metadata[field] ?? {}),
@@ -203,7 +203,7 @@ function processOf({ metadata, ...pod }: KubeObject): string {
   return [metadata.uid, ...runs].join(' ');
 }
 
-/** Fails where a member's process is another one, or a member is there that nobody asked for. */
+/** Fails if a member restarted or an unrequested one appeared. */
 function untouched(before: Map<string, string>, after: Map<string, string>, sizeMayDiffer: boolean): void {
   const harmed = [...before].filter(([name, process]) =>
     sizeMayDiffer ? after.has(name) && after.get(name) !== process : after.get(name) !== process,

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import type { Schema } from '../../../libs/sandbox/api/schema.ts';
 
 /**
- * Values that the schema of a field allows. Where a part of the Kubernetes API is passed on and the schema allows
- * anything, they are what a person might write there, by the field's name.
+ * Values that a field's schema allows. For schemaless fields that are passed to Kubernetes, realistic values chosen by
+ * field name.
  */
 export function plausible(name: string, schema: Schema, present: unknown): fc.Arbitrary<unknown> {
   const known = ofKubernetes[name];
@@ -25,7 +25,7 @@ export function plausible(name: string, schema: Schema, present: unknown): fc.Ar
   }
 }
 
-/** Mostly the neighbours of what is there: a bound may mean a lot of members. */
+/** Mostly values near the current one, since a bound may mean many members. */
 function nearby(schema: Schema, present: number | undefined): fc.Arbitrary<number> {
   const min = Number(schema['minimum'] ?? -1000);
   const max = Number(schema['maximum'] ?? 1000);
@@ -78,7 +78,7 @@ const variable = fc.record({
   value: fc.oneof(word, fc.string({ unit: 'binary', maxLength: 12 })),
 });
 
-/** By the name that a field has in a pod or in a claim. */
+/** By field name in a pod or PVC. */
 const ofKubernetes: Record<string, fc.Arbitrary<unknown>> = {
   labels: labelMap,
   annotations: fc.dictionary(labelKey, fc.string({ unit: 'grapheme', maxLength: 40 }), {

@@ -3,15 +3,14 @@ import { Agent, request } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { parse } from 'yaml';
 
-/** What the API has said to a request. */
+/** An API response. */
 export interface Answer {
   status: number;
   body: string;
-  /** The texts of its warnings. */
   warnings: string[];
 }
 
-/** Sends any bytes to a Kubernetes API as the user of a kubeconfig: no client between would let all of them pass. */
+/** Sends raw bytes to the API with a kubeconfig's credentials. A normal client would reject some of them. */
 export interface Sender {
   send(asked: { method: string; path: string; contentType?: string; body?: string }): Promise<Answer>;
   close(): void;

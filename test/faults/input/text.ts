@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 
-/** Texts that are no resource, or only nearly: what a proxy, an editor or a program makes of a good one. */
+/** Malformed request bodies, as a proxy, an editor or a program might produce. */
 
-/** A change of the text of a request, and whether what is left can still be one. */
+/** An edit of the request body, and whether the result can still be valid. */
 export interface TextEdit {
   what: string;
   change: (json: string) => string;
   expected: 'refused' | 'either';
 }
 
-/** The first member of an object once more, under the same name, with this value. */
+/** Duplicates the first key of an object, with this value. */
 const doubled = (field: string, value: string) => (json: string) =>
   json.replace(`"${field}":`, `"${field}":${value},"${field}":`);
 

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** As many cases as the whole run does for each definition. */
+/** Cases per CRD in a full run. */
 const wholeCount = 2000;
 
-/** Runs the bad input of a whole run; returns whether all went well, and its section of the report. */
+/** Runs the bad input of a full run. Returns whether it passed, and its section of the report. */
 export function runInput(seed: number): { isWell: boolean; section: string[] } {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-input-'));
   const reportPath = join(folder, 'report.md');
@@ -24,7 +24,7 @@ export function runInput(seed: number): { isWell: boolean; section: string[] } {
     const outcome = `**${isWell ? 'holds' : 'FAILED'}** (${wholeCount} cases a definition, seed ${seed})`;
     return { isWell, section: ['## Bad input', '', outcome, '', ...counts, ''] };
   } catch {
-    // It ended before it could tell what it counted, and has said why.
+    // It exited before writing its counts, and has printed why.
     return { isWell: false, section: ['## Bad input', '', '**FAILED**', ''] };
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -16,23 +16,21 @@ import { type Lane, restore } from './lane.ts';
 import type { Scene, Struck } from './scene.ts';
 import type { Case } from './sweep.ts';
 
-/** What became of a case. */
 export interface CaseResult {
   name: string;
   plan: string;
   durationMs: number;
-  /** What did not hold, in words. */
   failure?: string;
   struck: Struck[];
   remarks: string[];
-  /** How many writes of clients were acknowledged. */
+  /** The number of acknowledged client writes. */
   acknowledged: number;
 }
 
-/** What the cases of one plan know of each other: how it goes undisturbed. */
+/** The undisturbed baseline that a plan's cases share. */
 export type Known = Pick<Scene, 'undisturbed' | 'writes'>;
 
-/** Runs one case in a namespace of its own; never throws. What it has broken is mended when it returns. */
+/** Runs one case in its own namespace and undoes its faults. Never throws. */
 export async function runCase(
   { name, plan, steps, holds, isUndisturbed }: Case,
   lane: Lane,
@@ -45,7 +43,7 @@ export async function runCase(
   const remarks: string[] = [];
   const subjects: Scene['subjects'] = new Map();
   const failures: string[] = [];
-  /** Returns whether it went well, and keeps what was wrong. */
+  /** Returns whether the work succeeded, and records any failure. */
   const attempt = async (what: string, work: () => Promise<void> | void): Promise<boolean> => {
     try {
       await work();

@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { readJournal } from '../hook/journal.ts';
 import type { Lane, LinkedWorker } from './lane.ts';
 
-/** The workers that a word means. `struck` is the one at the write that `strike` names. */
+/** The workers that an action targets. `struck` is the one that `strike` hit. */
 export const workerChoice = z.enum(['worker-1', 'worker-2', 'workers', 'struck']);
 
-/** The workers that are meant; none where it means none. */
+/** May be empty. */
 export function chooseWorkers({ workers, hookFolder }: Lane, which: string): LinkedWorker[] {
   if (which === 'workers') return [...workers];
   const struck = readJournal(hookFolder).find(({ is }) => is === 'struck')?.worker;

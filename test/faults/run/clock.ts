@@ -4,10 +4,9 @@ import { until } from '../../support/wait.ts';
 import { type Code, findVdsoFunction } from './vdso.ts';
 
 /**
- * Sets the clock of the day of a Go program that runs to so many seconds after this machine's, or before where
- * negative. Go asks the vDSO for the time, without the C library, so that function is what is replaced. What is written
- * over the vDSO becomes the process's own copy of the page, as with a debugger's breakpoint; no other process sees it,
- * and with the process it is gone.
+ * Skews the wall clock of a running Go program (negative: behind). Go calls the vDSO directly, bypassing libc, so this
+ * patches the vDSO function. As with a debugger's breakpoint, the page is copied on write: the patch affects only this
+ * process and ends with it.
  */
 export async function setProcessClock(pid: number, skewSeconds: number): Promise<void> {
   if (process.arch !== 'x64')
@@ -29,7 +28,7 @@ export async function setProcessClock(pid: number, skewSeconds: number): Promise
   }
 }
 
-/** `/proc/PID/mem`, by which even what is mapped for reading alone can be written (proc(5)). */
+/** `/proc/PID/mem`, which can write even to read-only mappings (proc(5)). */
 function openMemory(pid: number): number {
   try {
     return openSync(`/proc/${pid}/mem`, 'r+');
@@ -42,9 +41,8 @@ function openMemory(pid: number): number {
 }
 
 /**
- * `clock_gettime(edi, rsi)` in machine code, which lets the kernel answer and then adds the seconds to the clock of the
- * day, CLOCK_REALTIME, which is 0; all others go on as they are. It changes only registers that the caller has saved
- * by the System V ABI, which Go keeps to here (runtime/time_linux_amd64.s).
+ * `clock_gettime(edi, rsi)` in machine code: makes the syscall, then adds the skew for CLOCK_REALTIME (0) only. It
+ * clobbers only caller-saved registers of the System V ABI, which Go follows here (runtime/time_linux_amd64.s).
  */
 function skewedClock(skewSeconds: number): Buffer {
   const add = Buffer.from([0x48, 0x81, 0x06, 0, 0, 0, 0]);
@@ -59,7 +57,7 @@ function skewedClock(skewSeconds: number): Buffer {
   ]);
 }
 
-/** Does the work while no thread of the process runs. One that was frozen before goes on afterwards. */
+/** Does the work with all threads stopped. A process that was already frozen also resumes afterwards. */
 async function whileStopped<Result>(pid: number, work: () => Result): Promise<Result> {
   process.kill(pid, 'SIGSTOP');
   try {

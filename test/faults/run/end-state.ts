@@ -2,10 +2,10 @@ import type { KubeObject } from '../../../libs/kube/object.ts';
 import { changedFromAnnotation } from '../../../libs/members/objects/pod.ts';
 import { ownedKinds, type Scene, type Subject } from './scene.ts';
 
-/** What a cluster is, without what differs from one run to the next: plain JSON. */
+/** A cluster as plain JSON, without what varies between runs. */
 export type EndState = Record<string, unknown>;
 
-/** The cluster as Kubernetes and etcd have it: its spec, its notes, its objects and what they ask for, its members. */
+/** The cluster according to Kubernetes and etcd: spec, stored state, objects and members. */
 export async function endStateOf({ stage, watched }: Scene, { cluster, size }: Subject): Promise<EndState> {
   const { name } = cluster;
   const objects = await stage.list(ownedKinds, `etcd_cluster=${name}`);
@@ -26,17 +26,17 @@ export async function endStateOf({ stage, watched }: Scene, { cluster, size }: S
 
 const placeOf = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`;
 
-/** What was asked for of an object, without what a server has added. */
+/** An object without server-set fields. */
 function asked(object: KubeObject): object {
   const { labels, annotations = {}, ownerReferences } = object.metadata;
   const kept = Object.entries(annotations).filter(
-    // That one names a container.
+    // That annotation names a container.
     ([name]) => name.startsWith('quorate.io/') && name !== changedFromAnnotation,
   );
   return { labels, annotations: Object.fromEntries(kept), ownerReferences, spec: specOf(object) };
 }
 
-/** The fields of a spec that are the server's to fill. */
+/** Spec fields that the server sets. */
 const filled = ['nodeName', 'clusterIP', 'clusterIPs', 'volumeName'];
 
 function specOf(object: KubeObject): object {

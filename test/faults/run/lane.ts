@@ -22,22 +22,23 @@ export interface LinkedWorker extends WorkerProcess {
   readonly links: Record<Peer, Link>;
 }
 
-/** A whole Quorate with its sandbox, on which cases run one after the other. */
+/** A Quorate and its sandbox, on which cases run one at a time. */
 export interface Lane {
   readonly stack: Stack;
   readonly workers: readonly LinkedWorker[];
   /** Where the workers' hooks find their journal. */
   readonly hookFolder: string;
   readonly programs: ProgramPaths;
-  /** A folder of its own. */
   readonly dir: string;
-  /** The processes that have ended by themselves, which none ever should, and how. */
+  /** The processes that exited unexpectedly, and how. */
   failed(): string[];
-  /** Ends everything; what was logged is kept where that is asked for, and its folder returned. */
+  /** Stops everything, optionally keeping the logs. Returns their folder. */
   stop(keep?: 'logs'): Promise<string>;
 }
 
-/** Short, so that a case need not wait long for a dead worker's lock; the periodic resync is a net that should not be needed. */
+/**
+ * A short lock, so that cases do not wait long for a dead worker. The resync is a safety net that should not be needed.
+ */
 const timing = { QUORATE_LOCK_MS: '1500', QUORATE_RESYNC_MS: '30000' };
 
 const workerNames = ['worker-1', 'worker-2'];
@@ -110,7 +111,7 @@ export async function startLane(programs: ProgramPaths): Promise<Lane> {
   }
 }
 
-/** Ends every fault: all processes run, all links lead where they should, and the API answers as it should. */
+/** Undoes all process, link and API faults. */
 export async function restore({ stack, workers, programs }: Lane): Promise<void> {
   for (const worker of workers) {
     for (const link of Object.values(worker.links)) link.mend();
@@ -125,7 +126,7 @@ export async function restore({ stack, workers, programs }: Lane): Promise<void>
   await setApiFaults(kubectl, []);
 }
 
-/** Replaces the rules by which the API misbehaves (see libs/sandbox/faults.ts). */
+/** Replaces the API fault rules (see libs/sandbox/faults.ts). */
 export async function setApiFaults(kubectl: Kubectl, rules: object[]): Promise<void> {
   await kubectl.feed('replace', rules, '--raw', '/sandbox/faults');
 }
@@ -149,7 +150,7 @@ interface Kubeconfig {
 
 const serverOf = ({ clusters }: Kubeconfig): string => clusters[0]?.cluster.server ?? '';
 
-/** A copy of a kubeconfig that leads to the same API by another port of this machine. */
+/** Copies a kubeconfig, pointing it at another local port. */
 async function writeKubeconfig(from: string, port: number, path: string): Promise<void> {
   const config = parse(await readFile(from, 'utf8')) as Kubeconfig;
   for (const { cluster } of config.clusters) cluster.server = `https://127.0.0.1:${port}`;

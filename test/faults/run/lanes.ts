@@ -5,11 +5,11 @@ import type { Case } from './sweep.ts';
 
 /** The lanes of a run, each started when it is first needed. */
 export interface Lanes {
-  /** Runs the cases, as many side by side as there are lanes; `told` hears of each as it ends. */
+  /** Runs the cases, one per lane at a time, and calls `told` with each result. */
   run(cases: readonly Case[], told: (result: CaseResult) => void): Promise<CaseResult[]>;
   /** Which writes each scenario of a sweep has, by plan and scenario. */
   readonly writes: Map<string, Map<string, string[]>>;
-  /** Ends all that runs, also in the middle of a case. */
+  /** Stops everything, even in the middle of a case. */
   stop(): Promise<void>;
 }
 
@@ -34,7 +34,7 @@ export function openLanes(programs: ProgramPaths, count: number, seed: number): 
     const lane = await slot.lane;
     const result = await runCase(each, lane, knownOf(each.plan), seed);
     if (result.failure === undefined) return result;
-    // Whatever state it is in, no other case may suffer from it.
+    // Discard the lane, so that its state cannot affect other cases.
     const logs = await lane.stop('logs');
     slot.lane = undefined;
     return { ...result, failure: `${result.failure}\nlogs: ${logs}` };
@@ -58,7 +58,7 @@ export function openLanes(programs: ProgramPaths, count: number, seed: number): 
     writes,
     async stop() {
       stopped = true;
-      // One that is just being started as well; one that could not be has cleaned up and said so.
+      // Includes lanes that are still starting. One that failed to start has already cleaned up and reported it.
       const lanes = await Promise.allSettled(slots.map(({ lane }) => lane));
       await Promise.all(lanes.map((lane) => lane.status === 'fulfilled' && lane.value?.stop()));
     },

@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { until } from '../../support/wait.ts';
 import { linkTo, openTunnel } from './link.ts';
 
-/** A server that sends back all that it hears. */
 async function startEcho() {
   const sockets = new Set<Socket>();
   const heard: string[] = [];
@@ -27,7 +26,7 @@ async function startEcho() {
   };
 }
 
-/** A connection, and all that it has heard so far. */
+/** A connection and the data it has received. */
 function openClient(port: number) {
   const socket = connect(port, '127.0.0.1');
   const client = { socket, heard: '' };
@@ -37,7 +36,7 @@ function openClient(port: number) {
   return client;
 }
 
-test('while a link is cut nothing passes, and afterwards what was sent meanwhile arrives', async (t) => {
+test('a cut link passes nothing, and delivers the buffered data when restored', async (t) => {
   const echo = await startEcho();
   const link = await linkTo({ host: '127.0.0.1', port: echo.port });
   const before = openClient(link.port);
@@ -55,7 +54,7 @@ test('while a link is cut nothing passes, and afterwards what was sent meanwhile
   before.socket.write('two');
   during.socket.write('three');
   gone.socket.end('four');
-  // What takes another way has gone and come back by then.
+  // A round trip that bypasses the link shows that enough time has passed.
   const beside = openClient(echo.port);
   beside.socket.end('beside');
   await Promise.all([
@@ -71,7 +70,7 @@ test('while a link is cut nothing passes, and afterwards what was sent meanwhile
   await until('also what was sent by one that had gone', () => echo.heard.includes('four'));
 });
 
-test('a tunnel leads each connection where its first line says', async (t) => {
+test('a tunnel routes each connection by its first line', async (t) => {
   const [echo, tunnel] = await Promise.all([startEcho(), openTunnel()]);
   const client = openClient(tunnel.port);
   t.after(async () => {
@@ -83,7 +82,7 @@ test('a tunnel leads each connection where its first line says', async (t) => {
   await until('what follows the line comes back', () => client.heard === 'hello');
 });
 
-test('a link is cut as soon as so much has passed, and not before', async (t) => {
+test('a link is cut after the given number of bytes, and not before', async (t) => {
   const echo = await startEcho();
   const link = await linkTo({ host: '127.0.0.1', port: echo.port });
   const client = openClient(link.port);
@@ -92,7 +91,7 @@ test('a link is cut as soon as so much has passed, and not before', async (t) =>
     await link.close();
     echo.stop();
   });
-  // There and back.
+  // Both directions count.
   link.cutAfter(12);
   client.socket.write('one ');
   await until('the first comes back', () => client.heard === 'one ');

@@ -1,20 +1,20 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 
-/** A way of a worker to something it talks to, which can be cut and mended. */
+/** A TCP proxy between a worker and a peer, which can be cut and restored. */
 export interface Link {
   readonly port: number;
   /**
-   * From now on nothing passes, in either direction, and nobody is told: what is sent waits, connections stay open, and
-   * new ones are made but lead nowhere. As where a network loses all packets.
+   * Silently blocks both directions, like total packet loss. Data is buffered, connections stay open, and new ones are
+   * accepted but not forwarded.
    */
   cut(): void;
-  /** The same as soon as so many more bytes have passed: in the middle of something large. */
+  /** Cuts after this many more bytes, to interrupt a large transfer. */
   cutAfter(bytes: number): void;
   readonly isCut: boolean;
-  /** All connections end, and what has waited is lost: as when the one at either end dies. */
+  /** Closes all connections and discards buffered data, as if a peer had died. */
   drop(): void;
-  /** What has waited goes on its way. */
+  /** Restores the link and delivers buffered data. */
   mend(): void;
   close(): Promise<void>;
 }
@@ -24,11 +24,11 @@ interface Target {
   port: number;
 }
 
-/** A link to one server, on loopback and a free port unless told otherwise. */
+/** A link to one server; by default on loopback and a free port. */
 export const linkTo = (target: Target, port = 0, host = '127.0.0.1'): Promise<Link> =>
   openLink(async () => target, port, host);
 
-/** A link to many: each connection says in its first line, `host:port`, where it is meant to go. */
+/** A link to many servers: each connection starts with its target as a `host:port` line. */
 export const openTunnel = (): Promise<Link> => openLink(readTarget);
 
 async function openLink(
@@ -52,7 +52,7 @@ async function openLink(
     open.add(socket);
     socket.setNoDelay(true);
     socket.once('close', () => open.delete(socket));
-    // Its end tells the other side; what it died of does not matter to whoever is between.
+    // Closing notifies the other side; the cause does not matter to a proxy.
     socket.on('error', () => {});
   };
   const server = createServer({ allowHalfOpen: true }, (near) => {
@@ -114,7 +114,7 @@ function createPair(near: Socket, far: Socket, passed: (bytes: number) => void):
   };
 }
 
-/** One direction. What is sent while it is closed is kept, also where the sender has gone by the time it is opened. */
+/** One direction. Data sent during a cut is delivered later, even if the sender has gone. */
 function createWay(from: Socket, to: Socket, passed: (bytes: number) => void) {
   const held: Buffer[] = [];
   let isOpen = false;
@@ -142,7 +142,7 @@ function createWay(from: Socket, to: Socket, passed: (bytes: number) => void) {
   };
 }
 
-/** The first line of a connection; what follows it stays to be read. */
+/** Reads only the first line of a connection. */
 async function readTarget(near: Socket): Promise<Target | undefined> {
   let head = '';
   for (;;) {

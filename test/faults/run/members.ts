@@ -5,12 +5,12 @@ import { restartsOf } from '../../e2e/look.ts';
 import { statusOf } from '../../e2e/stage.ts';
 import { ownedKinds, type Scene, subjectOf } from './scene.ts';
 
-/** Which members of a cluster a word means. */
+/** The members that an action targets. */
 export const choice = z
   .enum(['newest', 'oldest', 'leader', 'follower', 'any', 'two', 'all'])
   .default('follower');
 
-/** The names of the pods that are meant. `follower`, `any` and `two` leave it to chance which. */
+/** The names of the target pods. `follower`, `any` and `two` choose at random. */
 export async function chooseMembers(
   { random }: Scene,
   cluster: TestCluster,
@@ -41,7 +41,7 @@ export async function chooseMembers(
   }
 }
 
-/** Hits the members that are meant, by what is done to each pod, and remembers them. */
+/** Applies a fault to each target pod, and remembers the pods. */
 export async function hit(
   scene: Scene,
   name: string,
@@ -54,7 +54,7 @@ export async function hit(
   await Promise.all(pods.map(strike));
 }
 
-/** Waits until each member that was hit shows it: its process was started again, or its pod is gone. */
+/** Waits until each member that was hit has restarted or lost its pod. */
 export async function untilHit(scene: Scene, name: string, limitMs: number): Promise<void> {
   const { cluster, hit } = subjectOf(scene, name);
   const showsIt = (pod: KubeObject) => restartsOf(pod) > (hit.get(pod.metadata.uid ?? '') ?? -1);
@@ -62,7 +62,7 @@ export async function untilHit(scene: Scene, name: string, limitMs: number): Pro
   hit.clear();
 }
 
-/** Waits until every cluster is as it was last asked to be, and nothing of one that was deleted is left. */
+/** Waits until every cluster matches its latest spec, and deleted ones have left nothing behind. */
 export async function settleAll(scene: Scene, limitMs: number): Promise<void> {
   await Promise.all([...scene.subjects.keys()].map((name) => settle(scene, name, limitMs)));
 }

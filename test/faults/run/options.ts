@@ -18,7 +18,7 @@ export interface Options {
   lanes: number;
 }
 
-/** Reads the command line; throws an error that says what is wrong with it. */
+/** Parses the command line; throws on a usage error. */
 export function readOptions(args: string[]): Options {
   const { values } = parseArgs({
     args,

@@ -57,11 +57,11 @@ function sectionOf(
   ];
 }
 
-/** Mostly the worker finds out that it has lost its lock and hangs up when the write is on its way. */
+/** Usually the worker notices its lost lock and disconnects while the write is in flight. */
 const answerOf = (answer: string): string =>
   answer.startsWith('no answer') ? 'it hung up before the answer' : `answer: ${answer}`;
 
-/** Each write of each scenario, and in which ways a worker was struck at it. */
+/** Each write of each scenario, and the faults injected at it. */
 function sweepTable(results: readonly CaseResult[], writes: Map<string, string[]>): string[] {
   const rows = [...writes].flatMap(([scenario, all]) =>
     all.map((write, index) => {

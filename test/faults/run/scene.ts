@@ -5,50 +5,50 @@ import type { Random } from '../../support/random.ts';
 import type { EndState } from './end-state.ts';
 import type { Lane } from './lane.ts';
 
-/** What the words of a plan work on: one case, on a lane, in a namespace of its own. */
+/** The context of actions and checks: one case, on a lane, in its own namespace. */
 export interface Scene {
   readonly lane: Lane;
   readonly stage: Stage;
   readonly watched: Watched;
-  /** The only chance in a case. */
+  /** The only source of randomness in a case. */
   readonly random: Random;
-  /** The clusters that were asked for, by name. */
+  /** The created clusters, by name. */
   readonly subjects: Map<string, Subject>;
-  /** What the same steps led to undisturbed, by label; written by the undisturbed case of a sweep. */
+  /** The baseline end states by label; written by the sweep's undisturbed case. */
   readonly undisturbed: Map<string, EndState>;
   /** Whether this is that case. */
   readonly isUndisturbed: boolean;
   /** The writes of each scenario; filled by that case. */
   readonly writes: Map<string, string[]>;
-  /** What became of each strike, for the report. */
+  /** The outcome of each strike, for the report. */
   readonly struck: Struck[];
-  /** Done at the end of the case, the last first, whatever happens: it mends what a word has broken. */
+  /** Registers a cleanup that undoes a fault. Cleanups always run at the end of the case, in reverse order. */
   afterwards(mend: () => Promise<void>): void;
-  /** Something for the report. */
+  /** Adds a line to the report. */
   remark(line: string): void;
 }
 
-/** A cluster, and what was last asked of it. */
+/** A cluster and its desired state. */
 export interface Subject {
   readonly cluster: TestCluster;
   readonly claims: boolean;
-  /** How many members it is to have; 0 once it was deleted. */
+  /** 0 once it is deleted. */
   size: number;
-  /** The version that it is to have, once it was asked for another than it was made with. */
+  /** Set after an upgrade was requested. */
   version?: string;
-  /** The pods that were hit, by uid, and how often their processes had been started again by then. */
+  /** The pods that were hit, by uid, with their restart count at that time. */
   readonly hit: Map<string, number>;
   /** Whether a finalizer keeps its resource until nothing else is left. */
   held?: boolean;
 }
 
-/** A write of a scenario, and what became of the worker at it. */
+/** A write of a scenario, and the fault injected at it. */
 export interface Struck {
   scenario: string;
   number: number;
   write: string;
   how: string;
-  /** What the write was answered when a worker that had been stopped sent it late. */
+  /** The response to the late write of a stopped worker. */
   answer?: string;
 }
 
@@ -59,8 +59,7 @@ export function subjectOf({ subjects }: Scene, name: string): Subject {
   return subject;
 }
 
-/** The name of the cluster where a plan names none. */
+/** The default cluster name. */
 export const onlyCluster = 'a';
 
-/** The kinds of what a cluster owns, as kubectl takes them. */
 export const ownedKinds = 'pods,services,persistentvolumeclaims,poddisruptionbudgets';

@@ -10,7 +10,7 @@ const plan = planSchema.parse({
   sweep: { each: ['kill-before', 'stop-before'], writes: 2 },
 });
 
-test('a sweep has a case for each write and way to strike, behind the undisturbed one', () => {
+test('a sweep has the undisturbed case, then one per write and fault', () => {
   assert.deepEqual(
     casesOf(plan).map(({ name }) => name),
     [
@@ -23,7 +23,7 @@ test('a sweep has a case for each write and way to strike, behind the undisturbe
   );
 });
 
-test('each scenario of a case is struck at its own n-th write, and its end is compared', () => {
+test('each scenario is struck at its own n-th write, and its end state is compared', () => {
   const { steps } = casesOf(plan).find(({ name }) => name === 'walk/stop-before/2') ?? { steps: [] };
   assert.deepEqual(
     steps.map(({ word }) => word),
@@ -49,7 +49,7 @@ test('each scenario of a case is struck at its own n-th write, and its end is co
   assert.deepEqual(steps.at(-1)?.given, { scenario: 'scale to 3' });
 });
 
-test('what is wrong with a plan is said by the word', () => {
+test('an error in a plan names the action or check', () => {
   const wrong = { name: 'walk', about: 'a test', steps: [{ scale: { size: 9 } }, 'jump'] };
   const { error } = planSchema.safeParse(wrong);
   const said = error?.issues.map(({ message }) => message).join('\n') ?? '';

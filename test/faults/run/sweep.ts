@@ -10,7 +10,7 @@ export interface Case {
   isUndisturbed: boolean;
 }
 
-/** The words that ask something of a cluster: each begins a scenario, which the next `settle` ends. */
+/** The actions that change a cluster. Each starts a scenario, which ends at the next `settle`. */
 const scenarioOf: Record<string, (given: object) => string> = {
   create: () => 'create',
   scale: (given) => `scale to ${(given as { size: number }).size}`,
@@ -19,7 +19,7 @@ const scenarioOf: Record<string, (given: object) => string> = {
   delete: () => 'delete',
 };
 
-/** What a strike does, in the words of `strike`. */
+/** The arguments of `strike` for each fault. */
 const strikeOf: Record<StrikeKind, object> = {
   'kill-before': { moment: 'before', do: 'kill' },
   'kill-after': { moment: 'after', do: 'kill' },
@@ -30,9 +30,8 @@ const strikeOf: Record<StrikeKind, object> = {
 const never = { ...strikeOf['kill-before'], nth: 1_000_000 };
 
 /**
- * The cases of a plan: just one, or those of its sweep. In a sweep every scenario of the plan is struck at the same
- * n-th write of its own, for each n; where the scenario has fewer writes, it is not struck. After each the cluster must
- * be as it is in the undisturbed case, which comes first.
+ * A plan's single case, or its sweep. A sweep has cases for each n, which strike every scenario at its n-th write, if
+ * it has one. Each end state must match the undisturbed case, which comes first.
  */
 export function casesOf({ name: plan, steps, holds, sweep }: Plan): Case[] {
   if (sweep === undefined) return [{ name: plan, plan, steps, holds, isUndisturbed: false }];

@@ -24,7 +24,7 @@ export function findVdsoFunction(pid: number, memory: number, name: string): Cod
 const dynamicSymbols = 11;
 const symbolBytes = 24;
 
-/** The functions that a shared library of 64 bits offers, by name: the offsets are those of elf(5). */
+/** The exported functions of a 64-bit shared library, by name. The offsets are from elf(5). */
 function functionsOf(file: Buffer): Map<string, Code> {
   const long = (offset: number) => Number(file.readBigUInt64LE(offset));
   const sectionCount = file.readUInt16LE(60);

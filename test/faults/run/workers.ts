@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import { bound, endChild, hasEnded } from '../../support/child.ts';
 import { type HookOptions, hookVariable } from '../hook/hook.ts';
 
-/** A worker of a stage, which stays down once it is killed until it is started again. */
+/** A worker that is not restarted automatically. */
 export interface WorkerProcess {
   readonly name: string;
   readonly isRunning: boolean;
-  /** Whether it ended otherwise than by a signal, which no worker ever should. */
+  /** Whether it exited without a signal, which no worker should. */
   readonly hasFailed: boolean;
   start(clockSkewMs?: number): void;
   signal(signal: NodeJS.Signals): void;
-  /** Ends it, in order unless told otherwise, and waits until it has. */
+  /** Stops it, gracefully by default, and waits for the exit. */
   stop(signal?: NodeJS.Signals): Promise<void>;
 }
 
@@ -58,7 +58,7 @@ function spawnWorker(environment: Record<string, string | undefined>, logPath: s
   ];
   const log = openSync(logPath, 'a');
   try {
-    // In a group of its own, so that Ctrl-C reaches us alone.
+    // Its own process group, so that Ctrl-C reaches only the runner.
     return spawn(program, parameters, { env: environment, stdio: ['ignore', log, log], detached: true });
   } finally {
     // The child has its own copy.

@@ -39,7 +39,7 @@ export const clusters = Array.from({ length: 30 }, (_, index) => ({
   name: `app${index + 10}`,
 }));
 
-/** However busy the machine is. */
+/** Enough for a busy machine. */
 export const limitMs = 200_000;
 
 export const conditionOf = (resource: KubeObject | undefined, type: string) =>

@@ -11,7 +11,7 @@ import { startService } from '../../support/service-process.ts';
 import { until } from '../../support/wait.ts';
 import { appType, clusters, conditionOf, type Fleet, limitMs } from './fleet.ts';
 
-/** All that is new in the next version: it has another word for an App that is well, in its plan and in the status. */
+/** The next version's only change: another word for a healthy App, in the plan and the status. */
 const nextPlanner = `
 import { planner as present } from './present-planner.ts';
 
@@ -47,7 +47,7 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
       limitMs,
     );
 
-  /** Takes a pod away, and returns the releases whose records say that they have made it again. */
+  /** Deletes a pod, and returns the releases whose records show that they recreated it. */
   async function whoHeals(name: string): Promise<string[]> {
     const pod = () => kube.get(resourceTypes.pod, 'shop', `${name}-0`);
     const { uid: lost = '' } = (await until(`${name} has a pod`, pod, limitMs)).metadata;
@@ -71,7 +71,7 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
   const says = (name: string, reason: string) =>
     until(`${name} is ${reason}`, async () => (await reasonOf(name)) === reason, limitMs);
 
-  /** Waits until the pod runs. What it returns is another after any restart. */
+  /** Waits until the pod runs. The result changes with every restart. */
   const runOf = (name: string) =>
     until(
       `${name} runs`,
@@ -86,7 +86,7 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
       limitMs,
     );
 
-  test('another version looks after the one cluster of thirty that is chosen for it, and gives it back', async (t) => {
+  test('another version manages one selected cluster of thirty, and hands it back', async (t) => {
     await writeNextVersion(next);
     await choose('app12', 'next');
     assert.deepEqual(await whoHeals('app12'), ['local'], 'nothing is handed to a release that is not there');
@@ -115,7 +115,7 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
     assert.deepEqual(await whoHeals('app12'), ['local']);
   });
 
-  test('that version replays all passes, and shows those that it would have decided otherwise', async () => {
+  test('that version replays all reconciles, and shows those it would decide differently', async () => {
     const all = ['replay', '--all', '--since', '7d'];
     assert.match(await quorate(...all), /^\d{3,} passes of 3\d resources replayed: \d+ equal/m);
 
@@ -132,7 +132,7 @@ export function nextVersion({ dir, environment, kube, quorate, decisions }: Flee
         ),
       );
       assert.match(stdout, /^\d{3,} passes of 3\d resources replayed: \d+ equal, \d+ different/m);
-      // Each way to differ is shown with its first pass.
+      // Each kind of difference is shown with its first reconcile.
       const differing = [...stdout.matchAll(/(\w+) +different: app/g)].map(([, situation]) => situation);
       assert.deepEqual(new Set(differing), new Set(['Healthy']));
       assert.match(stdout, /What is kept begins at/);

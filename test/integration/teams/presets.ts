@@ -21,7 +21,7 @@ const small = {
 
 /** It leaves the thirty clusters running, with one member each. */
 export function presets({ dir, kube, create, holds, quorate }: Fleet): void {
-  test('thirty clusters are what their presets say, and ten of them wait for theirs', async () => {
+  test('thirty clusters follow their presets, and ten wait for theirs to exist', async () => {
     await create(presetType, { namespace: 'shop', name: 'small' }, small);
     const written = await quorate('new', 'app', 'app10', '--preset', 'small');
     await writeFile(join(dir, 'new.yaml'), written);
@@ -37,7 +37,7 @@ export function presets({ dir, kube, create, holds, quorate }: Fleet): void {
     assert.equal((await kube.list(resourceTypes.pod)).items.length, 30);
   });
 
-  test('a preset that is spoilt or deleted harms none of them, and its limits still hold', async () => {
+  test('an invalid or deleted preset harms no cluster, and its limits still apply', async () => {
     await kube.patch(presetType, 'shop', 'small', { spec: { values: { members: 'none' } } });
     assert.match(await holds(presetType, 'shop', 'small', 'Blocked'), /is invalid: members/);
     const { uid = '' } = (await kube.get(presetType, 'mail', 'small'))?.metadata ?? {};

@@ -17,7 +17,7 @@ const gibibyte = 2 ** 30;
 
 type Row = Record<string, string>;
 
-/** What the rows of this name held on average, in the unit of the column. Their claims ask for so many GiB all the time. */
+/** The average of a column over the rows of this name. Their PVCs request a constant `claimedGib`. */
 function average(rows: Row[], name: string, column: string, claimedGib: number): number {
   const own = rows.filter((row) => (row['cluster'] ?? row['namespace']) === name);
   const total = (of: string) => own.reduce((sum, row) => sum + Number(row[of]), 0);
@@ -27,7 +27,7 @@ function average(rows: Row[], name: string, column: string, claimedGib: number):
 const isNear = (found: number, wanted: number) =>
   assert.ok(Math.abs(found / wanted - 1) < 0.05, `${found} is not near ${wanted}`);
 
-/** The last chapter: it ends the worker, and takes all that NATS and Redis have. */
+/** The last phase: it stops the worker and wipes NATS and Redis. */
 export function usage({ dir, stack, environment, kube, create, holds }: Fleet): void {
   const run = (...args: string[]) =>
     promisify(execFile)(process.execPath, ['services/cli/main.ts', 'usage', ...args], { env: environment });
@@ -44,7 +44,7 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
     return { rows, gaps };
   }
 
-  /** The sandbox has no metrics-server. A custom resource is served under the same path, here of every pod but one. */
+  /** The sandbox has no metrics-server. A custom resource serves the same path, for every pod but one. */
   async function serveMetrics(): Promise<void> {
     const { group, version, kind, plural } = podMetricsType;
     const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
@@ -62,7 +62,7 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
     }
   }
 
-  test('usage is sampled though nobody has asked for it, and the table says what is not measured', async () => {
+  test('usage is sampled by default, and the table says what is not measured', async () => {
     const { stdout, stderr } = await until(
       'there is a sample',
       () =>
@@ -75,13 +75,13 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
       stdout,
       /^from +namespace +cpu_asked_core_hours +cpu_used_core_hours .*\n\S+ +data .*\n\S+ +mail .*\n\S+ +shop /,
     );
-    // Seven amounts, of which the three that are used are empty, and three gaps.
+    // Seven amounts, of which the three for actual use are empty, and three gaps.
     assert.match(stdout, /^\S+ +shop( +\d+\.\d\d){7}$/m);
     assert.match(stderr, /used processor and memory were not measured \(metrics-server does not answer/);
     assert.match(stderr, /used storage was not measured \(.*worker\.exec/);
   });
 
-  test('with metrics-server and the right to run commands', async (t) => {
+  test('with metrics-server and exec permission', async (t) => {
     await serveMetrics();
     const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
     await create(resourceTypes.claim, { namespace: 'data', name: 'backups' }, claim);
@@ -100,7 +100,7 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
     await stack.process('worker-1').stop();
     // Redis would remember that the next sample is due in a quarter of an hour.
     await redisCommand({ url: stack.redisUrl }, 'FLUSHALL');
-    // Before every sample of this worker: one that is under way may outlast the loss of NATS.
+    // Earlier than every sample of this worker, since one in progress may outlast the loss of NATS.
     const since = new Date().toISOString();
     const settings = { QUORATE_USAGE_MS: '2000', QUORATE_USAGE_EXEC: 'true' };
     const worker = startService(t, [process.execPath, 'services/worker/main.ts'], {
@@ -108,7 +108,7 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
       ...settings,
     });
 
-    /** Of the moment that the command takes to start, once a sample that has measured every claim counts for it. */
+    /** Covers the command's startup time, once a sample with every PVC applies to it. */
     const measured = (...args: string[]) =>
       until(
         'all claims are measured',
@@ -119,7 +119,7 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
         limitMs,
       );
 
-    await t.test('what thirty clusters ask for and use is in the metrics', async () => {
+    await t.test('the metrics have the requests and usage of thirty clusters', async () => {
       const read = (text: string, unit: string, measure: string, whose: string) =>
         sumOf(text, `quorate_usage_${unit}`, (each) => each.includes(whose) && each.includes(`"${measure}"`));
       const text = await until(
@@ -144,7 +144,7 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
       assert.doesNotMatch(text, /cluster="app39",measure="cpuUsed"/);
     });
 
-    await t.test('it is told by cluster and hour, with the gap of a pod that was not measured', async () => {
+    await t.test('usage is reported by cluster and hour, with a gap for an unmeasured pod', async () => {
       const { rows, gaps } = await measured('--hourly');
       isNear(average(rows, 'app/shop/app10', 'cpu_used_core_hours', 1), 0.25);
       isNear(average(rows, 'app/shop/app10', 'memory_used_gib_hours', 1), 0.5);
@@ -157,13 +157,13 @@ export function usage({ dir, stack, environment, kube, create, holds }: Fleet): 
       );
       assert.match(gaps, /processor and memory were not measured for all of app\/mail\/app39,/);
 
-      // Two hours have a row each where the hour has turned since the clusters were made.
+      // There are two rows if the hour has changed since the clusters were created.
       const hours = (await report('3h', '--hourly', '--namespace', 'mail')).rows;
       assert.equal(new Set(hours.map((row) => row['cluster'])).size, 10);
       for (const { from = '' } of hours) assert.match(from, /:00:00Z$/);
     });
 
-    await t.test('it is told by namespace, and with its gaps when NATS and Redis are lost', async () => {
+    await t.test('usage is reported by namespace, with gaps when NATS and Redis are lost', async () => {
       const servers = ['nats-server', 'redis-server'].map((name) => stack.process(name));
       await Promise.all(servers.map((server) => server.stop()));
       for (const folder of [runFolder(dir).nats, `${runFolder(dir).redis}/dump.rdb`])

@@ -17,7 +17,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
 
   for (const [what, to, selector, said] of [
     ['cannot be pulled', '3', { [upgradesByLabel]: 'shop' }, /Degraded: app30-0: its image cannot be pulled/],
-    // Without a probe it is ready for the moment that it runs, so there is more than one way to find it out.
+    // Without a probe it is briefly ready, so the failure can be detected in several ways.
     ['crashes', '4', {}, /Degraded: app30-0.*exit code 1|not well for a moment|Recovering|does not serve/],
   ] as const) {
     test(`a version that ${what} reaches one cluster`, async () => {
@@ -41,7 +41,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
     });
   }
 
-  /** Pauses it until the next wave is overdue, and lets it go on. */
+  /** Pauses the upgrade until the next wave is overdue, then resumes it. */
   async function pauseAndResume(name: string): Promise<void> {
     const edit = (patch: object) => kube.patch(upgradeType, 'shop', name, patch);
     const told = async () =>
@@ -57,7 +57,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
     await until(
       'it has a pass after that',
       async () => {
-        // Nothing else wakes one that is paused.
+        // Nothing else triggers a reconcile while it is paused.
         await edit({ metadata: { annotations: { second: String(Math.floor(Date.now() / 1000)) } } });
         return (await decisions('local', `upgrade/shop/${name}`)).some(({ nowMs }) => nowMs > overdueMs);
       },
@@ -67,7 +67,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
     await edit({ spec: { paused: false } });
   }
 
-  test('thirty clusters are foreseen, and upgraded wave by wave, though it is paused and Quorate is killed', async () => {
+  test('thirty clusters are forecast and upgraded in waves, despite a pause and a crash of Quorate', async () => {
     const options = [
       '--wave',
       '1,10%,50%',
@@ -100,7 +100,7 @@ export function waves({ stack, kube, create, holds, quorate, decisions }: Fleet)
     assert.deepEqual([state, wave, upgraded], ['Complete', '4 of 4', '30 of 30'], said);
     assert.equal((await running('script:2')).length, 30);
 
-    // By the records of the clusters themselves: none has seen the new version before all of the waves before had it running.
+    // According to the clusters' own records, none saw the new version before all earlier waves ran it.
     const ofApps = (await decisions()).filter(
       ({ spec }) => (spec as { image?: string } | null)?.image === 'script:2',
     );

@@ -6,8 +6,8 @@ import { engineName, plan, type WriteConfigMap } from './plan.ts';
 import { configMapType, type ToySpec, toyResource } from './resource.ts';
 
 /**
- * The smallest engine there can be, for what is true of every engine and for what everything but an application costs:
- * it reads, decides, writes and is woken as any other, and what it runs is one ConfigMap.
+ * A minimal engine, to test and measure everything but a database. It is triggered, reads, plans and writes like any
+ * other, and manages one ConfigMap.
  */
 export const toyEngine: Engine<ToySpec, ToyFacts> = {
   name: engineName,
@@ -26,7 +26,7 @@ export const toyEngine: Engine<ToySpec, ToyFacts> = {
   steps: { writeConfigMap },
 };
 
-/** Makes the ConfigMap, or changes the one that was seen, unless somebody has done so since. */
+/** Creates the ConfigMap, or updates it unless it has changed since it was observed. */
 async function writeConfigMap({ object, seen }: WriteConfigMap, context: ActContext): Promise<StepOutcome> {
   const { kube, key, signal } = context;
   const change = { metadata: seen, data: object['data'] };

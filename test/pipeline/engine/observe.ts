@@ -9,14 +9,14 @@ export interface ToyFacts {
   /** The uid of the resource; `null` where there is none. */
   owner: string | null;
   configMaps: Answer<{ name: string; uid: string; resourceVersion: string; value: string }[]>;
-  /** The member and what it says; `null` where the cluster has none. */
+  /** The member and its response; `null` if the cluster has none. */
   member: { url: string; answer: Answer<string> } | null;
 }
 
 /** In milliseconds; longer than any member of a test or a benchmark takes. */
 const answerTimeoutMs = 5000;
 
-/** What any engine does: a list of each kind that it owns, and a question to each member. */
+/** Like any engine, lists each owned kind and queries each member. */
 export async function observe({ key, kube, resource, signal }: ObserveContext): Promise<ToyFacts> {
   const { memberUrl } = (resource?.['spec'] ?? {}) as Partial<ToySpec>;
   const [configMaps, member] = await Promise.all([
@@ -41,7 +41,7 @@ export async function observe({ key, kube, resource, signal }: ObserveContext): 
   return { namespace, name, owner: resource?.metadata.uid ?? null, configMaps, member };
 }
 
-/** What the member says of itself. It is asked with as little ado as there can be: what asking costs is not measured here. */
+/** Queries the member as cheaply as possible, since that cost is not what is measured. */
 export async function askMember(url: string, signal: AbortSignal): Promise<string> {
   const { statusCode, body } = await request(url, { signal, headersTimeout: answerTimeoutMs });
   if (statusCode !== 200) throw new Error(`the member answers ${statusCode}`);

@@ -5,21 +5,21 @@ import { type ToySpec, toyType } from './resource.ts';
 
 export const engineName = 'toy';
 
-/** What the step `writeConfigMap` is given. */
+/** The arguments of the step `writeConfigMap`. */
 export interface WriteConfigMap {
   object: KubeObject;
   /** The version of the ConfigMap that is to be changed; absent where there was none. */
   seen?: { uid: string; resourceVersion: string };
 }
 
-/** How soon to read again what could not be read, in milliseconds. */
+/** The retry delay after a failed read. */
 const readAgainMs = 1000;
 
 /** Decides as any engine does; the situations in order of precedence. */
 export function plan(spec: ToySpec | undefined, facts: ToyFacts): Plan {
   const { name, owner, configMaps, member } = facts;
   if (spec === undefined || owner === null) {
-    // The garbage collector of Kubernetes takes the ConfigMap away.
+    // The Kubernetes garbage collector deletes the ConfigMap.
     return { reason: 'Gone', message: `${name} is gone`, steps: [], status: undefined };
   }
   if (!configMaps.ok) return { ...unavailable('Unreadable', configMaps.error), requeueAfterMs: readAgainMs };

@@ -3,7 +3,7 @@ import { type ResourceDefinition, resourceTypeOf } from '../../../libs/kube/defi
 import { apiVersionOf, type KubeObject, type ResourceType } from '../../../libs/kube/object.ts';
 import { observedStatus } from '../../../libs/reconciler/status.ts';
 
-/** The smallest cluster there can be: one ConfigMap, and where it is given, one member that somebody plays. */
+/** A minimal cluster: one ConfigMap and, optionally, one fake member. */
 export const toySpec = z.object({
   value: z.string().default('').describe('What the ConfigMap holds.'),
   memberUrl: z.string().optional().describe('Where the member answers; without it, there is none.'),

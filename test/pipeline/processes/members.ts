@@ -3,17 +3,17 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { runProcess } from '../../../libs/service/process.ts';
 
-/** How a member plays its part. */
+/** A fake member's behaviour. */
 export interface Part {
-  /** What it answers; `null`: it breaks the connection. */
+  /** The response; `null` drops the connection. */
   says: string | null;
-  /** How long it takes for that, in milliseconds. */
+  /** The response delay. */
   afterMs: number;
 }
 
 /**
- * One process that plays the members of all clusters: `GET /<name>` asks one, `PUT /<name>` gives it another part, and
- * `GET /` tells how often each was asked.
+ * One process fakes the members of all clusters. `GET /<name>` queries one, `PUT /<name>` changes its behaviour, and
+ * `GET /` returns the query counts.
  */
 await runProcess('members', async ({ signal }) => {
   const parts = new Map<string, Part>();
