@@ -13,7 +13,7 @@ test('a rule hits the n-th matching request, as often as it says', () => {
   );
 });
 
-test('a stale list is the one of when the rule was set; a frozen watch is one that a rule matches', () => {
+test('a stale list shows the state when the rule was set; a matching watch freezes', () => {
   const faults = createFaults();
   faults.set(
     [
@@ -31,7 +31,7 @@ test('a stale list is the one of when the rule was set; a frozen watch is one th
   assert.equal(faults.frozen(watch), false);
 });
 
-test('rules that are wrong are refused by name', () => {
+test('invalid rules are rejected by name', () => {
   assert.throws(() => createFaults().set([{ statuss: 500 }], '1'), /statuss/);
 });
 

@@ -16,17 +16,16 @@ const rule = z.strictObject({
   times: z.int().min(1).optional(),
   /** Answer with this HTTP status instead of doing anything. */
   status: z.int().min(400).max(599).optional(),
-  /** What that answer says; a text of the sandbox's own without it. */
+  /** The response's message, instead of the default. */
   message: z.string().optional(),
-  /** What that answer says about when to come back, in the body and as `Retry-After`. */
+  /** Sent in the body and as `Retry-After`. */
   retryAfterSeconds: z.int().min(0).optional(),
-  /** How long the answer is held back, or in a watch, each of its events. */
+  /** Delays the response, or each event of a watch. */
   delayMs: z.int().min(0).optional(),
-  /** Watches that are open end now, as they do when their time is up, but without a last bookmark. */
+  /** Ends open watches now, as on timeout but without a final bookmark. */
   endWatch: z.boolean().optional(),
-  /** What becomes of the events of watches. */
   watchEvents: z.enum(['dropped', 'doubled', 'reordered']).optional(),
-  /** Watches, also those open already, fall silent for good: they stay open, like a connection gone dead. */
+  /** New and open watches stay open but never send again, like a dead connection. */
   freezeWatch: z.boolean().optional(),
   /** Lists are served as they were when the rule was set. */
   staleList: z.boolean().optional(),
@@ -50,24 +49,23 @@ export interface Fault {
   listAt?: string;
 }
 
-/** What is done to the events of a watch. */
 export interface WatchFault {
   events?: 'dropped' | 'doubled' | 'reordered';
   delayMs?: number;
 }
 
-/** Faults on demand: the rules in force, and what they say to each request. */
+/** Fault injection: the active rules, and their effect on each request. */
 export interface Faults {
-  /** Replaces all rules and starts their counts anew; throws BadRequest naming what is wrong with them. */
+  /** Replaces all rules and resets their counts; throws BadRequest if they are invalid. */
   set(rules: unknown, resourceVersion: string): void;
   rules(): FaultRule[];
-  /** What happens to this request; counts it. */
+  /** Counts the request and returns its fault. */
   next(target: FaultTarget): Fault;
-  /** Whether a watch falls silent now. */
+  /** Whether a watch is frozen now. */
   frozen(target: FaultTarget): boolean;
-  /** What is done to the events of a watch now. */
+  /** The current fault for a watch's events. */
   ofWatch(target: FaultTarget): WatchFault | undefined;
-  /** Calls back each time that watches which match are to end; returns what ends that. */
+  /** Calls back whenever matching watches must end. Returns the unsubscribe function. */
   onEndWatch(target: FaultTarget, end: () => void): () => void;
 }
 

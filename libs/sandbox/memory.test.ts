@@ -29,7 +29,7 @@ describe('the store', () => {
     assert.throws(() => store.create(pod, newPod('a')), { code: 409, reason: 'AlreadyExists' });
   });
 
-  test('lets a pod on a node stop within its grace, and any other go at once', () => {
+  test('gives a bound pod its grace period, and removes any other at once', () => {
     const store = createStore();
     store.create(pod, newPod('waiting'));
     store.delete(pod, 'default', 'waiting');
@@ -69,7 +69,7 @@ describe('the store', () => {
     assert.ok(store.get(pod, 'default', 'a'));
   });
 
-  test('tells all listeners of changes in one order, also of those that a listener makes', () => {
+  test('notifies all listeners in the same order, including changes made by a listener', () => {
     const store = createStore();
     const seen: string[] = [];
     store.watch(({ type, object }) => {
@@ -82,7 +82,7 @@ describe('the store', () => {
 });
 
 describe('the history', () => {
-  test('shows the past of a list, and says when it is too long ago', () => {
+  test('lists at a past version, and reports an expired one', () => {
     const store = createStore();
     const history = createHistory(store, 2);
     store.create(pod, newPod('a'));

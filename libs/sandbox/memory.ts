@@ -7,7 +7,7 @@ import { createTable, type Table } from './table.ts';
 
 const defaultGracePeriodSeconds = 30;
 
-/** The store in memory. All versions of a resource share one table; whoever reads converts. */
+/** The in-memory store. All versions of a resource share one table, and readers convert. */
 export function createStore(now: () => Date = () => new Date()): Store {
   const tables = new Map<string, Table>();
   const listeners = new Set<(change: StoreChange) => void>();
@@ -29,7 +29,7 @@ export function createStore(now: () => Date = () => new Date()): Store {
     return String(revision);
   };
 
-  /** A listener may write: its changes wait until everyone has seen the ones before. */
+  /** A listener may write. Its changes are queued until all listeners have seen the earlier ones. */
   const notify = (change: StoreChange): void => {
     pending.push(change);
     if (notifying) return;
@@ -105,7 +105,7 @@ export function createStore(now: () => Date = () => new Date()): Store {
       const { metadata } = previous;
       if (grace === 0 && finalizersOf(previous).length === 0) return remove(type, previous, previous);
       const remaining = metadata.deletionGracePeriodSeconds;
-      // A later delete may only shorten what an earlier one granted.
+      // A later delete may only shorten the grace period.
       if (metadata.deletionTimestamp !== undefined && remaining !== undefined && remaining <= grace)
         return previous;
       return replace(type, previous, {
@@ -129,7 +129,7 @@ export function timestamp(time: Date): string {
   return `${time.toISOString().slice(0, 19)}Z`;
 }
 
-/** What no write may change. */
+/** The immutable metadata. */
 function identityOf(object: KubeObject): Partial<KubeObject['metadata']> {
   const { uid, creationTimestamp } = object.metadata;
   return { ...(uid ? { uid } : {}), ...(creationTimestamp ? { creationTimestamp } : {}) };
@@ -166,7 +166,7 @@ function checkPreconditions(
   }
 }
 
-/** Only a pod that a node has taken on and that has not finished needs time to stop. */
+/** Only a bound, unfinished pod gets a grace period. */
 function graceOf(type: ResourceType, object: KubeObject, asked: number | undefined): number {
   if (type.group !== '' || type.plural !== 'pods') return 0;
   const spec = object['spec'] as { nodeName?: string; terminationGracePeriodSeconds?: number } | undefined;

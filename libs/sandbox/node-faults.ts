@@ -1,9 +1,9 @@
-/** What the API needs of the node to break it on demand. */
+/** Node fault injection, as used by the API. */
 export interface NodeFaults {
-  /** All containers end at once, and nothing runs or is told until `revive`. */
+  /** Kills all containers. Nothing runs or is reported until `revive`. */
   die(): Promise<void>;
-  /** The node comes back: every pod that is still wanted starts again. Does nothing to a node that lives. */
+  /** Brings the node back and restarts its remaining pods. Does nothing if the node is up. */
   revive(): void;
-  /** A disk is lost: the claim stays, what it held is gone. Answers whether there is such a claim, bound. */
+  /** Wipes a PVC's data but keeps the PVC. Returns whether it exists and is bound. */
   emptyClaim(namespace: string, name: string): boolean;
 }

@@ -19,7 +19,7 @@ import type { NodeFaults } from './node-faults.ts';
 import type { Runtime } from './runtime.ts';
 import type { Store } from './store.ts';
 
-/** How many changes a watch may lie behind before it must list again. */
+/** How many changes a watch may lag before it must list again. */
 const historyCapacity = 5000;
 
 export interface SandboxApi {
@@ -30,7 +30,7 @@ export interface SandboxApi {
 
 /**
  * Starts the sandbox's API on 127.0.0.1 with its controllers, and writes `<directory>/kubeconfig` (mode 0600) with a
- * new authority and token. `port` 0, the default, takes a free one. `allocateClusterIp` gives services an address.
+ * new CA and token. `port` 0, the default, picks a free one.
  */
 export async function startApi(options: {
   store: Store;
@@ -62,7 +62,7 @@ export async function startApi(options: {
     now,
   };
   const server = createApiServer(context, certificate, token);
-  // All of them, also those that are being opened or were upgraded, which the server does not count as its own.
+  // Includes handshaking and upgraded sockets, which the server does not track.
   const sockets = new Set<Duplex>();
   server.on('connection', (socket) => {
     sockets.add(socket);

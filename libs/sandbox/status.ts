@@ -13,7 +13,7 @@ export interface StatusDetails {
   retryAfterSeconds?: number;
 }
 
-/** What the sandbox's API refuses, as Kubernetes says it: thrown anywhere below, answered as a Status object. */
+/** A Kubernetes API error. It can be thrown anywhere, and is sent as a Status object. */
 export class ApiStatus extends Error {
   override readonly name = 'ApiStatus';
   /** The HTTP status. */
@@ -78,7 +78,7 @@ export function badRequest(message: string): ApiStatus {
   return new ApiStatus(400, 'BadRequest', message);
 }
 
-/** `422 Invalid`: every wrong field with its cause, in the words kubectl shows. */
+/** `422 Invalid`: every invalid field with its cause, as kubectl shows them. */
 export function invalid(
   type: { group: string; kind: string },
   name: string,

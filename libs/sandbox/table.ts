@@ -1,9 +1,8 @@
 import type { KubeObject } from '../kube/object.ts';
 
 /**
- * The objects of one resource, by namespace and name. A list is in the order of `<namespace>/<name>`, as the real
- * API's is; what did not change since the last list is not sorted again, and a list of one namespace never looks at
- * the others: clusters are many, and each asks for its own.
+ * The objects of one resource, listed in `<namespace>/<name>` order like the real API. Unchanged parts are not sorted
+ * again, and listing one namespace does not scan the others, because each of many clusters lists its own objects.
  */
 export interface Table {
   get(namespace: string | undefined, name: string): KubeObject | undefined;
@@ -48,7 +47,7 @@ export function createTable(): Table {
     },
     list(namespace) {
       if (namespace !== undefined) return [...sortedOf(namespace)];
-      // With the dash that ends a name being before the slash, `a-b/x` comes before `a/x`.
+      // `-` sorts before `/`, so `a-b/x` comes before `a/x`.
       const namespaces = [...shelves.keys()].sort((one, other) => (`${one}/` < `${other}/` ? -1 : 1));
       return namespaces.flatMap(sortedOf);
     },

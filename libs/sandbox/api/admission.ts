@@ -5,7 +5,7 @@ import { checkMetadata, wrong } from './metadata.ts';
 import type { ResourceRequest } from './request.ts';
 import type { Resource } from './resource.ts';
 
-/** Throws Invalid naming all that is wrong with the object: its metadata, its schema, the rules of its kind. */
+/** Throws Invalid with every violation of the metadata rules, the schema and the kind's rules. */
 export function checkObject(resource: Resource, object: KubeObject, old: KubeObject | undefined): void {
   const causes = [
     ...checkMetadata(object),
@@ -16,7 +16,7 @@ export function checkObject(resource: Resource, object: KubeObject, old: KubeObj
   if (causes.length > 0) throw invalid(resource.type, name, causes);
 }
 
-/** Throws where the namespace of a new object is missing or going away. */
+/** Throws if a new object's namespace is missing or terminating. */
 export function checkNamespace({ store }: ApiContext, type: ResourceType, { metadata }: KubeObject): void {
   if (!type.namespaced || metadata.namespace === undefined) return;
   const namespace = store.get(resourceTypes.namespace, undefined, metadata.namespace);
@@ -30,7 +30,7 @@ export function checkNamespace({ store }: ApiContext, type: ResourceType, { meta
   });
 }
 
-/** What the object in a write says about which object it means: that very one (uid), and that version of it. */
+/** Checks a write's preconditions: uid and resourceVersion. */
 export function checkVersion(request: ResourceRequest, old: KubeObject, wanted: KubeObject): void {
   const { type } = request.resource;
   const { name, uid, resourceVersion } = old.metadata;
@@ -51,8 +51,8 @@ export function checkVersion(request: ResourceRequest, old: KubeObject, wanted: 
   if (custom && request.method === 'PUT' && !given.resourceVersion) {
     throw invalid(type, name, [wrong('metadata.resourceVersion', 0, 'must be specified for an update')]);
   }
-  // A patch with the uid of another object is no conflict to Kubernetes, but an attempt to change the uid; and where
-  // the status of a custom resource is patched, the metadata is not even looked at.
+  // Kubernetes treats a patch with another uid as an attempt to change the uid, not as a conflict. A status patch of a
+  // custom resource ignores the metadata.
   if (another && !(custom && request.subresource === 'status'))
     throw invalid(type, name, [wrong('metadata.uid', given.uid, 'field is immutable')]);
 }

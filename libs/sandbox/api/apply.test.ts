@@ -23,7 +23,7 @@ const schema: Schema = {
 };
 
 describe('the fields of an object', () => {
-  test('go down to scalars, items by key, and stop at what is atomic', () => {
+  test('descend to scalars and keyed items, and stop at atomic values', () => {
     const value = {
       size: 1,
       selector: { a: 'b' },
@@ -40,7 +40,7 @@ describe('the fields of an object', () => {
     });
   });
 
-  test('that changed are those with a new or another value', () => {
+  test('count as changed if they are new or have another value', () => {
     const old = {
       size: 1,
       args: ['x'],
@@ -83,7 +83,7 @@ describe('an applied configuration', () => {
     });
   });
 
-  test('that names less takes the rest away, with containers it emptied', () => {
+  test('removes the fields that it omits, and containers left empty', () => {
     const live = {
       size: 1,
       labels: { a: '1' },
@@ -140,10 +140,10 @@ describe('sets of fields', () => {
     );
   });
 
-  test('what one applied and then no longer names leaves the object as if it never had', () => {
+  test('applying fields and then omitting them restores the object', () => {
     fc.assert(
       fc.property(value, (applied) => {
-        // An empty set of fields stands for the whole value, which nobody asks to remove.
+        // An empty field set means the whole value, which is never removed.
         fc.pre(Object.keys(applied).length > 0);
         const removed = removeFields({ other: 1, ...applied }, fieldsOf(applied, schema), schema);
         assert.deepEqual(removed, { other: 1 });

@@ -14,7 +14,7 @@ export interface ManagedEntry {
   subresource?: string;
 }
 
-/** Merges an applied configuration into the live value: what it names wins, everything else stays. */
+/** Merges an applied configuration into the live value. Its fields win, and all others stay. */
 export function mergeApplied(live: unknown, applied: unknown, schema: Schema | undefined): unknown {
   if (isObject(applied) && isObject(live) && schema?.['x-kubernetes-map-type'] !== 'atomic') {
     const result: JsonObject = { ...live };
@@ -36,7 +36,7 @@ export function mergeApplied(live: unknown, applied: unknown, schema: Schema | u
   return applied;
 }
 
-/** Takes the fields of `gone` out of the value; containers that were emptied by it go as well. */
+/** Removes the fields in `gone`, and any containers that this empties. */
 export function removeFields(value: unknown, gone: FieldSet, schema: Schema | undefined): unknown {
   if (Object.keys(gone).length === 0 || gone['.']) return undefined;
   if (isObject(value)) {
@@ -62,10 +62,7 @@ export function removeFields(value: unknown, gone: FieldSet, schema: Schema | un
   return value;
 }
 
-/**
- * The fields of `applied` that another manager owns and holds at another value, as the 409 that names each of them
- * and its manager; `undefined` where there are none.
- */
+/** The 409 for fields of `applied` that another manager owns with a different value; `undefined` if there are none. */
 export function findConflicts(
   live: JsonObject,
   applied: JsonObject,

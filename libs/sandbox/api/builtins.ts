@@ -50,7 +50,6 @@ function builtin(type: ResourceType, options: Options = {}): Resource {
   };
 }
 
-/** The kinds the sandbox has without any CustomResourceDefinition. */
 export function builtinResources(allocateClusterIp: (service: KubeObject) => string): Resource[] {
   const all = ['all'];
   return [

@@ -193,7 +193,7 @@ function conditionOf(object: KubeObject, type: string): unknown {
   return conditions.find((condition) => condition['type'] === type)?.['status'];
 }
 
-/** A duration as kubectl writes it: two units while that tells something, e.g. `90s`, `5m`, `3h12m`, `4d`. */
+/** A duration in kubectl's format, e.g. `90s`, `5m`, `3h12m`, `4d`. */
 export function age(since: string | undefined, now: Date): string {
   const time = since === undefined ? Number.NaN : Date.parse(since);
   if (Number.isNaN(time)) return '<unknown>';

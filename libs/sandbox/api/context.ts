@@ -8,7 +8,6 @@ import type { OpenApiV2 } from './openapi-v2.ts';
 import type { Registry } from './registry.ts';
 import type { Traffic } from './traffic.ts';
 
-/** What every verb of the API works with. */
 export interface ApiContext {
   store: Store;
   registry: Registry;

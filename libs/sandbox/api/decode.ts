@@ -6,15 +6,15 @@ import type { ResourceRequest } from './request.ts';
 import type { Resource } from './resource.ts';
 import { applyDefaults, decode, prune, pruneNulls } from './schema.ts';
 
-/** What is told to a client that sent unknown fields: nothing, a warning, or a refusal. */
+/** Unknown fields are ignored, cause a warning, or are rejected. */
 export interface Decoded {
   object: KubeObject;
   warnings: string[];
 }
 
 /**
- * Reads what a client sent as an object of the resource: checks version and kind, drops unknown fields (or, with
- * `fieldValidation=Strict`, refuses them by name) and fills in a CRD's defaults.
+ * Decodes a request body: checks version and kind, prunes unknown fields (or rejects them with
+ * `fieldValidation=Strict`) and applies a CRD's defaults.
  */
 export function decodeObject(given: JsonObject, request: ResourceRequest, withDefaults = true): Decoded {
   const { resource, query } = request;
@@ -51,7 +51,7 @@ export function decodeObject(given: JsonObject, request: ResourceRequest, withDe
   return { object, warnings: validation === 'Warn' ? problems : [] };
 }
 
-/** A custom object's own fields are judged by its schema; its metadata is of a built-in type. */
+/** A custom object's fields follow its schema, but its metadata is a built-in type. */
 function decodeMetadata(object: JsonObject, resource: Resource, what: string): JsonObject {
   const metadata = decode(object['metadata'], resource.schema.properties?.['metadata'], what, 'metadata');
   return { ...object, metadata };

@@ -7,11 +7,11 @@ import { listObjects } from './listing.ts';
 import type { ResourceRequest } from './request.ts';
 import { existing, isDryRun, storageType, versioned } from './write.ts';
 
-/** Finalizers by which the garbage collector is asked to see to an owner's dependents first. */
+/** Finalizers that make the garbage collector handle an owner's dependents first. */
 export const foreground = 'foregroundDeletion';
 export const orphan = 'orphan';
 
-/** What a delete answers: the object where it still exists, else that it is gone. */
+/** Returns the object if it still exists, otherwise a deletion status. */
 export function deleteObject(context: ApiContext, request: ResourceRequest): object {
   const object = existing(context, request);
   const dryRun = isDryRun(request);
@@ -24,7 +24,7 @@ export function deleteObject(context: ApiContext, request: ResourceRequest): obj
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details };
 }
 
-/** Deletes all that the selectors choose; answers the list of what was there. */
+/** Deletes the selected objects and returns them as a list. */
 export function deleteCollection(context: ApiContext, request: ResourceRequest): KubeObject[] {
   const { items } = listObjects(context, request);
   if (isDryRun(request)) return items;
@@ -56,7 +56,7 @@ function remove({ store }: ApiContext, request: ResourceRequest, object: KubeObj
     (uid === undefined || uid === object.metadata.uid) &&
     (resourceVersion === undefined || resourceVersion === object.metadata.resourceVersion);
   if (holder !== undefined && met) {
-    // The finalizer must be there before the deletion is, or the object would go at once.
+    // Add the finalizer first, or the object would be removed at once.
     store.update(type, namespace, name, (current) => {
       const finalizers = [...new Set([...(current.metadata.finalizers ?? []), holder])];
       return { ...current, metadata: { ...current.metadata, finalizers } };

@@ -104,7 +104,7 @@ const reviewEntry = {
   verbs: ['create'],
 };
 
-/** Everything in one answer, for clients that ask for it: of the core group, or of all the others. */
+/** Aggregated discovery, for the core group or for all others. */
 export function aggregated(registry: Registry, core: boolean): object {
   const groups = groupsOf(registry).filter(({ name }) => (name === '') === core);
   const items = groups.map(({ name, versions }) => ({

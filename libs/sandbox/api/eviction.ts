@@ -7,9 +7,9 @@ import type { ResourceRequest } from './request.ts';
 import { existing, isDryRun } from './write.ts';
 
 /**
- * `pods/<name>/eviction`, which is what `kubectl drain` asks for: deletes the pod where its disruption budget allows
- * that, and refuses with 429 where it does not. As the API server does: what does not run is no disruption, and
- * what is not ready does not count as healthy and may go while enough others are.
+ * `pods/<name>/eviction`, as used by `kubectl drain`: deletes the pod if its PDB allows it, otherwise responds 429. As
+ * in the API server, evicting a pod that is not running is no disruption. An unready pod does not count as healthy, and
+ * may be evicted while enough others are.
  */
 export function evictPod(context: ApiContext, request: ResourceRequest): object {
   const pod = existing(context, request);

@@ -48,7 +48,7 @@ async function join(socket: WebSocket, session: ExecSession, stdin: boolean): Pr
     if (data[0] === channel.stdin) session.stdin.write(data.subarray(1));
     else if (data[0] === channel.close && data[1] === channel.stdin) session.stdin.end();
   });
-  // The process may have ended while its input was still coming: nothing is lost by that.
+  // The process may exit while input is still arriving, which is harmless.
   session.stdin.on('error', () => socket.pause());
   socket.on('close', () => session.kill());
   socket.on('error', () => session.kill());
@@ -84,7 +84,7 @@ function exitStatus(code: number): object {
   };
 }
 
-/** Answers an upgrade that cannot be, as plain HTTP. */
+/** Rejects an upgrade with a plain HTTP response. */
 export function refuseUpgrade(socket: Duplex, error: unknown): void {
   const status = error instanceof ApiStatus ? error : new ApiStatus(500, 'InternalError', messageOf(error));
   const body = JSON.stringify(status.body());

@@ -7,15 +7,15 @@ import { readBody } from './request.ts';
 import { sendJson } from './respond.ts';
 
 /**
- * Serves the sandbox's own paths, by which a person or a test breaks things on demand:
+ * The sandbox's fault injection endpoints:
  *
- * - `GET /sandbox/faults`: the rules in force for the API's requests
- * - `PUT /sandbox/faults`: replaces them; `../faults.ts` says what a rule can do
- * - `POST /sandbox/node/die`: the node dies with all its containers; answered when they have ended
- * - `POST /sandbox/node/revive`: the node comes back and starts again what is still wanted
- * - `POST /sandbox/claims/<namespace>/<name>/empty`: the disk of a claim is lost; the claim itself stays
+ * - `GET /sandbox/faults`: the active API fault rules
+ * - `PUT /sandbox/faults`: replaces them; see `../faults.ts`
+ * - `POST /sandbox/node/die`: kills the node; responds once its containers have exited
+ * - `POST /sandbox/node/revive`: brings the node back and restarts its remaining pods
+ * - `POST /sandbox/claims/<namespace>/<name>/empty`: wipes a PVC's data; the PVC stays
  *
- * A POST needs no body, and is answered with an empty object. With kubectl:
+ * A POST needs no body and returns an empty object. With kubectl:
  * `kubectl create --raw /sandbox/node/die -f /dev/null`.
  */
 export async function serveFaults(

@@ -33,7 +33,7 @@ export function itemKey(item: unknown, schema: Schema | undefined): string {
 
 const isLeaf = (set: FieldSet): boolean => Object.keys(set).length === 0;
 
-/** The fields that `value` names, down to scalars and to what is merged only as a whole. */
+/** The fields of `value`, down to scalars and atomic values. */
 export function fieldsOf(value: unknown, schema: Schema | undefined): FieldSet {
   const result: FieldSet = {};
   if (Array.isArray(value) && listTopology(schema) !== 'atomic') {
@@ -49,7 +49,7 @@ export function fieldsOf(value: unknown, schema: Schema | undefined): FieldSet {
   return result;
 }
 
-/** What an object's manager may own: everything but its identity and what the server keeps. */
+/** Everything but the object's identity and server-set fields. */
 export function ownableFields(object: JsonObject, schema: Schema): FieldSet {
   const fields = fieldsOf(object, schema);
   const metadata: FieldSet = { ...fields['f:metadata'] };

@@ -2,7 +2,7 @@ import type { KubeObject, ResourceType } from '../../kube/object.ts';
 import { ApiStatus, badRequest } from '../status.ts';
 import type { Store, StoreChange } from '../store.ts';
 
-/** The latest changes of the store, so that a watch can begin, and a list be taken, in the recent past. */
+/** Recent changes of the store, so that watches and lists can start at a past resourceVersion. */
 export interface History {
   /** Changes of the resource after `resourceVersion`; throws Expired (410) where they are no longer kept. */
   since(type: ResourceType, resourceVersion: string): StoreChange[];

@@ -1,16 +1,15 @@
 import { badRequest } from '../status.ts';
 
-/** Deeper than any real object, and what all code here can follow without running out of stack. */
+/** Deeper than any real object, but safe from stack overflow. */
 const deepest = 500;
 
 /**
- * What a text of JSON says that its value cannot tell: the paths of fields that stand in it twice, e.g. `spec.size`.
- * Throws BadRequest where it is nested deeper than is served here, or has a field that JavaScript keeps for itself.
- * The text must be JSON; nothing else is checked.
+ * The paths of duplicate fields, e.g. `spec.size`, which parsing would hide. Throws BadRequest on excessive nesting or
+ * a field name reserved by JavaScript. The text must be valid JSON.
  */
 export function doubledFields(text: string): string[] {
   const doubled: string[] = [];
-  /** The object or list in which we are and all around it; a list has no fields. */
+  /** The stack of open objects and lists; a list has no fields. */
   const open: { fields: Set<string> | undefined; field: string; index: number }[] = [];
   let last = '';
   for (const [token] of text.matchAll(/"(?:[^"\\]|\\.)*"|[{}[\],:]/g)) {

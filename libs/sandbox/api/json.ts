@@ -4,7 +4,7 @@ export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The value where it is an object, else an empty one: for reading optional parts of what a client sent. */
+/** The value if it is an object, otherwise an empty one. For optional parts of a request. */
 export function objectOf(value: unknown): JsonObject {
   return isObject(value) ? value : {};
 }
@@ -29,7 +29,7 @@ export function without<T extends object>(object: T, ...fields: string[]): T {
   return copy;
 }
 
-/** A copy of `object` with the value at the path replaced; objects on the way are made where missing. */
+/** A copy of `object` with the value at the path replaced, creating missing parents. */
 export function withValueAt(object: JsonObject, path: string[], value: unknown): JsonObject {
   const [field, ...rest] = path;
   if (field === undefined) return object;

@@ -2,7 +2,7 @@ import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 
-/** Writes `<directory>/kubeconfig`, readable only by its owner and never half written; returns its path. */
+/** Atomically writes `<directory>/kubeconfig`, readable only by its owner; returns its path. */
 export async function writeKubeconfig(
   directory: string,
   access: { url: string; token: string; authority: string },

@@ -14,7 +14,7 @@ export interface Page {
   remainingItemCount?: number;
 }
 
-/** The objects that the request's selectors and its name choose. */
+/** Matches the request's selectors and name. */
 export function selectorOf({ query, resource, name }: ResourceRequest): Matches {
   const byLabels = parseLabelSelector(query.get('labelSelector') ?? '');
   const byFields = parseFieldSelector(query.get('fieldSelector') ?? '', resource.type.kind);
@@ -58,7 +58,7 @@ function readToken(token: string | null): { resourceVersion: string; after: stri
     if (isObject(read))
       return { resourceVersion: String(read['resourceVersion']), after: String(read['after']) };
   } catch {
-    // Not JSON, so it is none of our tokens: refused below.
+    // Not JSON, so not one of our tokens. Rejected below.
   }
   throw badRequest('continue key is not valid');
 }

@@ -7,7 +7,7 @@ import { listOf, objectOf, textOf } from './json.ts';
 import type { ResourceRequest } from './request.ts';
 import { existing } from './write.ts';
 
-/** `pods/<name>/log`: sends the text as the node has it, until its end or the client's. */
+/** `pods/<name>/log`: streams the log until it ends or the client disconnects. */
 export async function sendLogs(
   context: ApiContext,
   request: ResourceRequest,
@@ -32,12 +32,12 @@ export async function sendLogs(
   try {
     await pipeline(logs, response);
   } catch (error) {
-    // A reader that goes away in the middle of a log is how every `kubectl logs -f` ends.
+    // Every `kubectl logs -f` ends with a disconnect.
     if (!gone.signal.aborted) throw error;
   }
 }
 
-/** The container that was asked for, or the only one; throws BadRequest in the API server's words. */
+/** The requested container, or the only one; throws BadRequest with the API server's message. */
 export function chooseContainer(pod: KubeObject, wanted: string | null): string {
   const spec = objectOf(pod['spec']);
   const names = [...listOf(spec['containers']), ...listOf(spec['initContainers'])].map((container) =>

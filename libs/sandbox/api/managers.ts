@@ -4,7 +4,7 @@ import { changedFields, difference, type FieldSet, intersection, ownableFields, 
 import { isObject, type JsonObject, listOf, without } from './json.ts';
 import type { Resource } from './resource.ts';
 
-/** Who writes, as `managedFields` tells managers apart. */
+/** A manager's identity in `managedFields`. */
 export interface Writer {
   manager: string;
   operation: 'Apply' | 'Update';
@@ -27,8 +27,8 @@ export function isWriter(entry: ManagedEntry, writer: Writer): boolean {
 }
 
 /**
- * The object with the ownership of fields that follows from a plain write: the writer owns what it changed, nobody
- * else does any more, and what is gone belongs to nobody. `old` is absent at a create.
+ * Updates field ownership for a non-apply write: the writer becomes the sole owner of what it changed, and removed
+ * fields have no owner. `old` is absent on create.
  */
 export function trackUpdate(
   old: KubeObject | undefined,
@@ -47,7 +47,7 @@ export function trackUpdate(
   return withEntries(next, recordOwned(kept, changed, resource, writer, false));
 }
 
-/** The entries with the writer's own set: replaced by `fields`, or extended by them. */
+/** Replaces or extends the writer's field set with `fields`. */
 export function recordOwned(
   entries: ManagedEntry[],
   fields: FieldSet,
@@ -69,7 +69,7 @@ export function recordOwned(
   const unchanged =
     mine !== undefined &&
     (replace ? JSON.stringify(mine.fieldsV1) === JSON.stringify(owned) : Object.keys(fields).length === 0);
-  // The time says when it last wrote something new, so that an apply that changes nothing writes nothing.
+  // Keep the timestamp, so that a no-op apply writes nothing.
   const updated = unchanged ? mine : entry;
   const next = mine ? entries.map((other) => (other === mine ? updated : other)) : [...entries, updated];
   return next.filter(({ fieldsV1 }) => Object.keys(fieldsV1).length > 0);
@@ -79,7 +79,7 @@ export function withEntries(object: KubeObject, entries: ManagedEntry[]): KubeOb
   return { ...object, metadata: { ...object.metadata, managedFields: entries } };
 }
 
-/** What ownership is computed from: without what the server itself keeps. */
+/** Ownership ignores server-set fields. */
 function comparable(object: KubeObject): JsonObject {
   const metadata = without(
     object.metadata,

@@ -6,7 +6,7 @@ const serviceLabel = /^[a-z]([-a-z0-9]*[a-z0-9])?$/;
 const subdomain = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const qualifiedName = /^([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/;
 
-/** Of all annotations of an object together, keys and values. */
+/** The total for all keys and values of an object. */
 const mostAnnotationBytes = 256 * 1024;
 
 const wanted = {

@@ -61,7 +61,7 @@ export function modelSchema(model: string): Schema {
   names.set(schema, model);
   if (atomicObjects.has(model)) schema['x-kubernetes-map-type'] = 'atomic';
   const fields = modelFields(model);
-  // A schema within a CRD is checked as what it is, not as a fixed set of fields.
+  // A schema inside a CRD is validated as a schema, not as a fixed set of fields.
   if (!fields || model === 'V1JSONSchemaProps') return Object.assign(schema, keepsEverything());
   const properties: Record<string, Schema> = {};
   for (const { name, type, format } of fields) {

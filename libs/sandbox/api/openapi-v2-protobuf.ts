@@ -1,7 +1,9 @@
 import protobuf from 'protobufjs';
 import { isObject, type JsonObject, listOf, objectOf } from './json.ts';
 
-/** The media type of the answer: with a dot where clients ask with an `@`, which no media type may contain. */
+/**
+ * The response media type. Clients request it with an `@`, which is invalid in a media type, so it has a dot instead.
+ */
 export const openApiV2ProtobufType = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
 
 /** Whether this `Accept` header asks for the protobuf form, by either name. */
@@ -126,5 +128,5 @@ function extensions(object: JsonObject): object[] {
   return entries.map(([name, value]) => ({ name, value: anyMessage(value) }));
 }
 
-/** Any value travels as YAML, which JSON is. */
+/** An Any value is encoded as YAML, and JSON is valid YAML. */
 const anyMessage = (value: unknown): object => ({ yaml: JSON.stringify(value) });

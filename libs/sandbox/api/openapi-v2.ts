@@ -4,7 +4,7 @@ import { openApiDocument } from './openapi.ts';
 import { encodeOpenApiV2 } from './openapi-v2-protobuf.ts';
 import type { Registry } from './registry.ts';
 
-/** `/openapi/v2` as clients ask for it; made anew only when the set of resources has changed. */
+/** `/openapi/v2`, rebuilt only when the set of resources changes. */
 export interface OpenApiV2 {
   json(): object;
   protobuf(): Uint8Array;
@@ -26,8 +26,8 @@ function ofGeneration<Value>(registry: Registry, make: () => Value): () => Value
 }
 
 /**
- * The OpenAPI v2 document of all groups, made from the v3 documents. kubectl reads it for what v3 says nothing about,
- * above all `kind: List`: it then checks the items itself, by these definitions.
+ * The OpenAPI v2 document of all groups, derived from the v3 documents. kubectl falls back to it for client-side
+ * validation of what v3 lacks, mainly `kind: List`.
  */
 function openApiV2Document(registry: Registry): JsonObject {
   const definitions: JsonObject = {};
@@ -52,7 +52,7 @@ function openApiV2Document(registry: Registry): JsonObject {
 /** Keywords that version 2 lacks, and defaults, which the real API server leaves out of it as well. */
 const onlyInV3 = new Set(['oneOf', 'anyOf', 'not', 'nullable', 'default']);
 
-/** Version 2 knows neither null nor a choice of types: a field that may be either says nothing of what it holds. */
+/** Version 2 has neither null nor union types, so such fields are untyped. */
 function schemaV2(schema: JsonObject): JsonObject {
   const isOpen = schema['nullable'] === true || schema['x-kubernetes-preserve-unknown-fields'] === true;
   const result: JsonObject = {};

@@ -28,8 +28,8 @@ export interface OpenApiDocument {
 }
 
 /**
- * The OpenAPI v3 document of one group and version: the schemas by which `kubectl explain` teaches, and the paths
- * by which kubectl learns that the server validates fields.
+ * The OpenAPI v3 document of one group and version. `kubectl explain` uses the schemas, and the paths tell kubectl that
+ * the server validates fields.
  */
 export function openApiDocument(registry: Registry, group: string, wanted: string): OpenApiDocument {
   const resources = registry.all().filter(({ type }) => type.group === group && type.version === wanted);
@@ -80,7 +80,7 @@ function referred(schema: Schema, schemas: JsonObject): unknown {
   if (model === undefined) return inlined(schema, schemas);
   const name = `io.k8s.${model}`;
   if (schemas[name] === undefined) {
-    // Named before it is filled in, for types that contain each other.
+    // Registered before it is filled in, for recursive types.
     schemas[name] = {};
     schemas[name] = inlined(modelSchema(model), schemas);
   }
@@ -88,7 +88,7 @@ function referred(schema: Schema, schemas: JsonObject): unknown {
 }
 
 const patchTypes = ['json-patch+json', 'merge-patch+json', 'apply-patch+yaml'];
-/** Custom resources know no strategic merge patch. By its being here kubectl knows how to merge the built-in kinds. */
+/** Listing this tells kubectl how to merge built-in kinds. Custom resources do not support it. */
 const strategicPatch = 'strategic-merge-patch+json';
 
 function pathsOf(resource: Resource, schema: string): JsonObject {

@@ -55,7 +55,7 @@ describe('a strategic merge patch', () => {
     });
   });
 
-  test('unites finalizers, and takes single ones out again', () => {
+  test('merges finalizers as a set, and removes single ones', () => {
     const live = { metadata: { finalizers: ['x/a', 'x/b'] } };
     const added = strategicMerge(live, { metadata: { finalizers: ['x/c'] } }, pod);
     assert.deepEqual(added, { metadata: { finalizers: ['x/a', 'x/b', 'x/c'] } });

@@ -16,8 +16,8 @@ export function mergePatch(live: unknown, patch: unknown): unknown {
 }
 
 /**
- * The object with the patch of the given media type applied; the schema is only looked at by strategic merge
- * patches. Throws what the API answers to a patch that is none or does not apply.
+ * Applies a patch of the given media type. Only strategic merge uses the schema. Throws the API's error if the patch is
+ * malformed or does not apply.
  */
 export function applyPatch(live: JsonObject, mediaType: string, patch: unknown, schema: Schema): JsonObject {
   const patched = patchedBy(live, mediaType, patch, schema);

@@ -34,9 +34,9 @@ export function patchObject(context: ApiContext, request: ResourceRequest): Writ
 }
 
 /**
- * Server-side apply: the fields in the body become the manager's, those it named before and no longer names go
- * unless somebody else owns them, and a field that another manager holds at another value is a conflict unless
- * `force=true`. https://kubernetes.io/docs/reference/using-api/server-side-apply/
+ * Server-side apply. The manager takes ownership of the fields in the body. Fields that it no longer lists are removed
+ * unless another manager owns them. Changing another manager's field is a conflict unless `force=true`.
+ * https://kubernetes.io/docs/reference/using-api/server-side-apply/
  */
 function applyObject(context: ApiContext, request: ResourceRequest): Written {
   const { resource, query } = request;
@@ -75,13 +75,13 @@ function applyObject(context: ApiContext, request: ResourceRequest): Written {
     Object.keys(gone).length === 0 ? merged : objectOf(removeFields(merged, gone, resource.schema));
   const { object } = decodeObject(left, request);
   return writeOver(context, request, old, { object, warnings }, (next) => {
-    // Whoever held another value of what was taken over by force owns it no longer.
+    // Previous owners lose the fields that were changed by force.
     const tracked = trackUpdate(old, next, resource, writer);
     return withEntries(next, recordOwned(entriesOf(tracked), fields, resource, writer, true));
   });
 }
 
-/** The body of an apply, without defaults: only what the manager itself names counts. */
+/** Applies no defaults: the manager owns only the fields that it sent. */
 function decodeApplied(request: ResourceRequest): { applied: JsonObject; warnings: string[] } {
   const { resource } = request;
   const { object, warnings } = decodeObject(objectBody(request), request, false);

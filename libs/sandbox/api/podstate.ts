@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../kube/object.ts';
 import { isObject, type JsonObject, listOf, objectOf, textOf, valueAt } from './json.ts';
 
-/** What `kubectl get pods` calls the state: the most telling of phase, deletion and containers' reasons. */
+/** The STATUS column of `kubectl get pods`, from the phase, deletion and container reasons. */
 export function podState(pod: KubeObject): string {
   const status = objectOf(pod['status']);
   if (pod.metadata.deletionTimestamp) return 'Terminating';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeProtobuf } from './protobuf.ts';
 
-/** A field of protobuf that has a length: a text or a message. */
+/** A length-delimited protobuf field: a string or a message. */
 const field = (id: number, ...content: (string | Buffer)[]): Buffer => {
   const bytes = Buffer.concat(content.map((part) => Buffer.from(part)));
   return Buffer.concat([Buffer.from([(id << 3) | 2, bytes.length]), bytes]);
@@ -10,7 +10,7 @@ const field = (id: number, ...content: (string | Buffer)[]): Buffer => {
 const sent = (kind: string, ...fields: Buffer[]): Buffer =>
   Buffer.concat([Buffer.from('k8s\0'), field(1, field(1, 'v1'), field(2, kind)), field(2, ...fields)]);
 
-test('an object is read with owners, version, finalizers and what is empty on purpose', () => {
+test('an object is decoded with owners, version, finalizers and deliberately empty values', () => {
   const owner = [field(1, 'Pod'), field(3, 'a'), field(4, 'u-1'), field(5, 'v1'), Buffer.from([6 << 3, 1])];
   const metadata = field(
     1,
@@ -38,7 +38,7 @@ test('an object is read with owners, version, finalizers and what is empty on pu
   });
 });
 
-test('an object with a field that is not known here is refused, and so is another kind', () => {
+test('an unknown field or kind is rejected', () => {
   const metadata = field(1, field(1, 'a'));
   assert.ok(decodeProtobuf(sent('ServiceAccount', metadata)));
   const imagePullSecret = field(3, field(1, 'registry'));

@@ -14,8 +14,8 @@ const one = (id: number, type: string) => ({ id, type });
 const many = (id: number, type: string) => ({ id, type, rule: 'repeated' });
 
 /**
- * Field numbers from the Kubernetes API's published protobuf definitions, for the kinds that `kubectl create` sends so.
- * Fields in which "false" or 0 is not the same as nothing are left out: an object that has one is refused.
+ * Field numbers from Kubernetes' published protobuf definitions, for the kinds that `kubectl create` sends as protobuf.
+ * Fields where false or 0 differs from unset are left out, so an object with one is rejected.
  */
 const types = protobuf.Root.fromJSON({
   nested: {
@@ -134,8 +134,8 @@ const types = protobuf.Root.fromJSON({
 });
 
 /**
- * Reads an object that came as protobuf as the same object in JSON. One that has a field unknown here is refused with
- * UnsupportedMediaType, like any other kind: so the client sends JSON or fails, and nothing is lost in silence.
+ * Decodes a protobuf object to its JSON form. An unknown field or kind is rejected with UnsupportedMediaType, so the
+ * client falls back to JSON or fails, and nothing is silently dropped.
  */
 export function decodeProtobuf(body: Buffer): unknown {
   // The first four bytes are the format's magic number, `k8s\0`.
@@ -145,7 +145,7 @@ export function decodeProtobuf(body: Buffer): unknown {
   const raw = Buffer.from(String(envelope['raw'] ?? ''), 'base64');
   const type = types.lookupType(kind);
   const message = type.decode(raw);
-  // What was not understood is missing when it is written again.
+  // Unknown fields are lost on re-encoding, which changes the length.
   if (type.encode(message).finish().length !== raw.length) throw unsupportedMediaType(protobufType);
   const object = type.toObject(message, { longs: Number, bytes: String });
   return { apiVersion, kind, ...(jsonOf(type, object) as object) };
@@ -162,7 +162,7 @@ function jsonOf(type: protobuf.Type, message: { [field: string]: unknown }): unk
       return message['type'] ? message['strVal'] : message['intVal'];
   }
   const entries = Object.entries(message).flatMap(([name, value]) => {
-    // Go sends the fields that are not set as well, but for lists, maps and a few others.
+    // Go also sends unset fields, except lists, maps and a few others.
     if (value === '' || value === 0 || value === false) return [];
     const field = type.fields[name]?.resolve();
     if (!(field?.resolvedType instanceof protobuf.Type)) return [[name, value]];

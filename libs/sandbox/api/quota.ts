@@ -12,12 +12,12 @@ export const quotaType: ResourceType = {
   namespaced: true,
 };
 
-/** In force at once; what is used is counted when it matters, and not kept up to date. */
+/** A quota applies at once. Usage is counted on demand, not tracked. */
 export const quotaRules: KindRules = {
   onCreate: (quota) => ({ ...quota, status: { hard: valueAt(quota, 'spec', 'hard') ?? {} } }),
 };
 
-/** Throws Forbidden where a quota of the namespace allows no more pods. Of a quota nothing but `pods` is looked at. */
+/** Throws Forbidden if a quota allows no more pods. Only `pods` is enforced. */
 export function checkQuota({ store }: ApiContext, type: ResourceType, { metadata }: KubeObject): void {
   if (type.group !== '' || type.plural !== 'pods') return;
   const { namespace, name } = metadata;

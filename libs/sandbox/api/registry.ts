@@ -8,7 +8,7 @@ import type { Resource } from './resource.ts';
 export interface Registry {
   all(): Resource[];
   find(group: string, version: string, plural: string): Resource | undefined;
-  /** Raised with every change of the set, for what is computed from it. */
+  /** Incremented whenever the set changes, to invalidate caches. */
   generation(): number;
   close(): void;
 }
@@ -30,7 +30,7 @@ export function createRegistry(store: Store, builtins: Resource[]): Registry {
   };
   const install = (definition: KubeObject): void => {
     const { name } = definition.metadata;
-    // Only the spec matters here, and every status update of a CRD passes by.
+    // Only the spec matters, and CRD status updates arrive here too.
     if (custom.get(name)?.spec === definition['spec']) return;
     custom.set(name, { spec: definition['spec'], resources: customResources(definition) });
     rebuild();

@@ -9,7 +9,6 @@ import { decodeProtobuf, protobufType } from './protobuf.ts';
 import type { Registry } from './registry.ts';
 import type { Resource } from './resource.ts';
 
-/** One request on a resource, as every verb needs it. */
 export interface ResourceRequest {
   method: string;
   resource: Resource;
@@ -22,13 +21,13 @@ export interface ResourceRequest {
   /** The media type of the body, without parameters. */
   mediaType: string;
   body: unknown;
-  /** The fields that stand twice in the body; the last of each counts. */
+  /** Duplicate fields in the body; the last value wins. */
   doubled: string[];
   /** The field manager: as named by the client, or the first part of its user agent. */
   manager: string;
 }
 
-/** What of a resource a path names: `/api/v1/…` or `/apis/<group>/<version>/…`. Undefined where it names none. */
+/** Parses `/api/v1/…` or `/apis/<group>/<version>/…`. Undefined if the path names no resource. */
 export function parsePath(
   path: string,
   registry: Registry,
@@ -87,14 +86,13 @@ function parseBody(content: string, mediaType: string): Omit<Body, 'mediaType'> 
   }
 }
 
-/** A number beyond the range of a double is no number to Kubernetes either. */
+/** Kubernetes also rejects numbers beyond the range of a double. */
 function checkFinite(field: string, value: unknown): unknown {
   if (value === Number.POSITIVE_INFINITY || value === Number.NEGATIVE_INFINITY)
     throw badRequest(`${field}: a number is beyond the range of float64`);
   return value;
 }
 
-/** YAML as the JSON of the same meaning. */
 const jsonOf = (yaml: string): string => JSON.stringify(parse(yaml) ?? null);
 
 export function objectBody(request: ResourceRequest): JsonObject {

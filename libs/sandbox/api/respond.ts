@@ -26,7 +26,7 @@ export function sendBytes(
   response.end(body);
 }
 
-/** Answers with the Status of what was thrown; what is no refusal of ours is a defect, and is logged. */
+/** Responds with the error's Status. An unexpected error is a bug, and is logged. */
 export function sendError(response: ServerResponse, error: unknown, log: Log): void {
   const refusal = error instanceof ApiStatus ? error : new ApiStatus(500, 'InternalError', messageOf(error));
   if (refusal !== error) log.error({ error }, 'the sandbox API failed');

@@ -8,7 +8,7 @@ import { objectBody, type ResourceRequest } from './request.ts';
 import type { ScalePaths } from './resource.ts';
 import { existing, replaceObject } from './write.ts';
 
-/** The scale subresource of a custom resource: reads and writes the one field that says how many. */
+/** The scale subresource of a custom resource. */
 export function scaleObject(context: ApiContext, request: ResourceRequest): object {
   const { resource, method } = request;
   if (!resource.scale) throw notFound(resource.type, request.name ?? '');

@@ -21,7 +21,7 @@ const schema: Schema = {
   },
 };
 
-test('fields that the schema does not know are removed and named', () => {
+test('unknown fields are pruned and reported', () => {
   const unknown: string[] = [];
   const value = {
     spec: {
@@ -45,7 +45,7 @@ test('fields that the schema does not know are removed and named', () => {
   assert.deepEqual(unknown, ['spec.foo', 'spec.pods[1].bar', 'spec.raw.other']);
 });
 
-test('a null is as good as nothing, but in a list and where anything may stand', () => {
+test('a null counts as absent, except in lists and schemaless fields', () => {
   const given = {
     spec: { size: null, labels: { a: null, b: 'c' }, pods: [null, { name: null }], free: { x: null } },
   };
@@ -56,7 +56,7 @@ test('a null is as good as nothing, but in a list and where anything may stand',
   assert.deepEqual(pruneNulls({ a: null }, nullable), { a: null });
 });
 
-test('a field named as what every object has by itself is as unknown as any other', () => {
+test('a field named like an Object.prototype member is unknown like any other', () => {
   const unknown: string[] = [];
   assert.deepEqual(prune({ spec: { constructor: 1, toString: 'x' } }, schema, unknown), { spec: {} });
   assert.deepEqual(unknown, ['spec.constructor', 'spec.toString']);

@@ -24,7 +24,7 @@ export interface Schema {
 
 /** The schema of a field, or `undefined` where the schema says nothing about it. */
 export function fieldSchema(schema: Schema | undefined, field: string): Schema | undefined {
-  // A field may be named as what every object has by itself, e.g. `constructor`.
+  // A field may be named like an inherited property, e.g. `constructor`.
   if (schema?.properties && Object.hasOwn(schema.properties, field)) return schema.properties[field];
   return typeof schema?.additionalProperties === 'object' ? schema.additionalProperties : undefined;
 }
@@ -61,10 +61,7 @@ function isTypeField(schema: Schema, field: string): boolean {
   );
 }
 
-/**
- * Removes the fields that are null and may not be: for a client that is the same as leaving them out. Those of lists
- * stay, and are wrong.
- */
+/** Removes nulls from non-nullable fields, as if omitted. Nulls in lists stay and are invalid. */
 export function pruneNulls(value: unknown, schema: Schema | undefined): unknown {
   if (schema === undefined) return value;
   if (Array.isArray(value)) return value.map((item) => pruneNulls(item, schema.items));
@@ -77,7 +74,7 @@ export function pruneNulls(value: unknown, schema: Schema | undefined): unknown 
   return result;
 }
 
-/** Fills in the schema's defaults, also inside of what they fill in. */
+/** Applies the schema's defaults recursively. */
 export function applyDefaults(value: unknown, schema: Schema | undefined): unknown {
   if (schema === undefined) return value;
   if (Array.isArray(value)) return value.map((item) => applyDefaults(item, schema.items));

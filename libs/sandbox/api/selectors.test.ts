@@ -33,13 +33,13 @@ for (const [selector, labels, matches] of cases) {
   });
 }
 
-test('what is no label selector is refused', () => {
+test('an invalid label selector is rejected', () => {
   for (const text of ['a b', '=x', 'app in etcd', 'app>>1']) {
     assert.throws(() => parseLabelSelector(text), /couldn't parse the selector/, text);
   }
 });
 
-test('field selectors choose by name, by what the kind offers, and refuse anything else', () => {
+test("field selectors support the name and the kind's selectable fields, and reject others", () => {
   const pod: KubeObject = { ...labelled({}), spec: { nodeName: 'a' }, status: { phase: 'Running' } };
   assert.equal(parseFieldSelector('metadata.name=one,spec.nodeName=a', 'Pod')(pod), true);
   assert.equal(parseFieldSelector('status.phase!=Running', 'Pod')(pod), false);

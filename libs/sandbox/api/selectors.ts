@@ -12,7 +12,7 @@ const requirement = new RegExp(
     String.raw`(?:(?<op>==|=|!=)\s*(?<value>${labelValue})|(?<set>in|notin)\s*\((?<values>[^()]*)\))?\s*$`,
 );
 
-/** A label selector as in `?labelSelector=`; throws BadRequest where it is none. */
+/** Parses `?labelSelector=`; throws BadRequest if it is invalid. */
 export function parseLabelSelector(text: string): Matches {
   const checks = splitOutsideParentheses(text).map(parseRequirement);
   return (object) => checks.every((check) => check(object.metadata.labels ?? {}));
@@ -81,7 +81,7 @@ export function parseFieldSelector(text: string, kind: string): Matches {
   return (object) => checks.every((check) => check(object));
 }
 
-/** Whether a `LabelSelector` of an object's spec chooses the other object; an empty one chooses all. */
+/** Whether a `LabelSelector` matches the object; an empty one matches all. */
 export function matchesLabels(selector: unknown, { metadata: { labels = {} } }: KubeObject): boolean {
   const { matchLabels, matchExpressions } = objectOf(selector);
   const equal = Object.entries(objectOf(matchLabels)).every(([label, value]) => labels[label] === value);

@@ -30,7 +30,7 @@ export function createApiServer(context: ApiContext, certificate: Identity, toke
     );
   });
   server.on('upgrade', (request, socket, head) => {
-    // A client that vanishes during the exchange has nobody left to tell.
+    // The client has disconnected, so the error cannot be reported.
     socket.on('error', () => socket.destroy());
     upgrade(context, request, socket, head, token).catch((error: unknown) => refuseUpgrade(socket, error));
   });
@@ -85,7 +85,7 @@ function authenticate(request: IncomingMessage, token: string): void {
   throw new ApiStatus(401, 'Unauthorized', 'Unauthorized');
 }
 
-/** What is no resource: health, version, discovery, OpenAPI, access reviews and the sandbox's own faults. */
+/** Non-resource paths: health, version, discovery, OpenAPI, access reviews and fault injection. */
 async function serveOther(
   context: ApiContext,
   path: string,
@@ -104,7 +104,7 @@ async function serveOther(
   if (root === 'sandbox') return serveFaults(context, parts.slice(1), request, response);
   if (isPath('apis', 'authorization.k8s.io', 'v1', 'selfsubjectaccessreviews') && request.method === 'POST') {
     const type = { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview' };
-    // Who has the token may do everything, whatever the question is.
+    // The token allows everything.
     return sendJson(response, 201, { ...type, spec: {}, status: { allowed: true } });
   }
   if (request.method !== 'GET') throw unknownPath();

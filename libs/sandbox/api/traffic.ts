@@ -1,6 +1,6 @@
 import type { FaultTarget } from '../faults.ts';
 
-/** How many requests came in, by verb and resource, told at `/metrics` under the name that the real API server has. */
+/** Request counts by verb and resource, exposed at `/metrics` under the real API server's metric name. */
 export interface Traffic {
   count(group: string, target: FaultTarget): void;
   /** In Prometheus' text format. */

@@ -9,7 +9,7 @@ const ajv = new Ajv({ strict: false, allErrors: true, verbose: true, validateFor
 const subschemas = ['items', 'additionalProperties', 'not'];
 const schemaLists = ['allOf', 'anyOf', 'oneOf'];
 
-/** Compiles a CRD's schema to a check that answers in the API server's own words. */
+/** Compiles a CRD's schema to a validator with the API server's messages. */
 export function compileSchema(schema: Schema): Validate {
   const check = ajv.compile(toJsonSchema(schema) as object);
   return (object) => {

@@ -15,7 +15,7 @@ import { encodePage, encoderOf } from './tables.ts';
 import { watchObjects } from './watching.ts';
 import { createObject, existing, replaceObject, type Written } from './write.ts';
 
-/** Serves one request on a resource: the faults that are in force first, then the verb. */
+/** Applies the active faults, then serves the verb. */
 export async function serveResource(
   context: ApiContext,
   request: ResourceRequest,
@@ -47,7 +47,7 @@ export async function serveResource(
   sendJson(response, answer.status, answer.body);
 }
 
-/** The answer that a rule asks for, with the header that says when to come back. */
+/** The error response of a fault rule, with its Retry-After header. */
 function asked({ message, retryAfterSeconds }: Fault, status: number, response: ServerResponse): ApiStatus {
   const details = retryAfterSeconds === undefined ? undefined : { retryAfterSeconds };
   if (retryAfterSeconds !== undefined) response.setHeader('Retry-After', String(retryAfterSeconds));

@@ -14,14 +14,14 @@ const told = (fault: WatchFault | undefined, changes: number[]): number[] => {
   return seen;
 };
 
-test('events come as they are, not at all, twice, or overtake each other', () => {
+test('events are delivered unchanged, dropped, duplicated or reordered', () => {
   assert.deepEqual(told(undefined, [1, 2, 3]), [1, 2, 3]);
   assert.deepEqual(told({ events: 'dropped' }, [1, 2, 3]), []);
   assert.deepEqual(told({ events: 'doubled' }, [1, 2]), [1, 1, 2, 2]);
   assert.deepEqual(told({ events: 'reordered' }, [1, 2, 3, 4]), [2, 1, 4, 3]);
 });
 
-test('one that nothing overtakes comes late, and so does every event of a slow watch', (t) => {
+test('a held event that nothing overtakes arrives late, as does every event of a slow watch', (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   for (const fault of [{ events: 'reordered' }, { delayMs: 1000 }] as WatchFault[]) {
     const seen: number[] = [];

@@ -4,8 +4,8 @@ import type { WatchFault } from '../faults.ts';
 const overtakingMs = 1000;
 
 /**
- * Passes on what a watch tells, as the fault that is in force at that moment has it: events get lost, come twice, come
- * late, or overtake each other. `close` lets go of what is held back.
+ * Forwards watch events under the current fault: dropped, duplicated, delayed or reordered. `close` cleans up held
+ * events.
  */
 export function disturbed<Change>(
   fault: () => WatchFault | undefined,

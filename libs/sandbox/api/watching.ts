@@ -13,10 +13,10 @@ import { storageType, versioned } from './write.ts';
 /** As a real API server has it. */
 const bookmarkIntervalMs = 60_000;
 const defaultTimeoutMs = 30 * 60_000;
-/** A client that reads nothing for so long is dropped: it can list again. */
+/** A client that falls this far behind is dropped, and can list again. */
 const maxBufferedBytes = 32 * 1024 * 1024;
 
-/** Serves a watch until its time is up or the client goes away. */
+/** Serves a watch until it times out or the client disconnects. */
 export function watchObjects(context: ApiContext, request: ResourceRequest, response: ServerResponse): void {
   const { resource, namespace, query } = request;
   const type = storageType(resource);
@@ -25,7 +25,7 @@ export function watchObjects(context: ApiContext, request: ResourceRequest, resp
   const target = { verb: 'watch', resource: type.plural, namespace, name: request.name };
 
   let frozen = context.faults.frozen(target);
-  // What was silent once has missed something, so it must never speak again.
+  // A watch that was frozen has missed events, so it must stay frozen.
   const isFrozen = (): boolean => {
     frozen ||= context.faults.frozen(target);
     return frozen;
@@ -33,7 +33,7 @@ export function watchObjects(context: ApiContext, request: ResourceRequest, resp
   const chooses = (object: KubeObject): boolean =>
     (namespace === undefined || object.metadata.namespace === namespace) && matches(object);
   const send = (event: string, object: object): void => {
-    // Its time is up, and the client has not closed its side yet.
+    // The watch has timed out, and the client has not closed its side yet.
     if (response.writableEnded) return;
     if (response.writableLength > maxBufferedBytes) response.destroy();
     else response.write(`{"type":"${event}","object":${JSON.stringify(object)}}\n`);
@@ -91,7 +91,7 @@ export function watchObjects(context: ApiContext, request: ResourceRequest, resp
   });
 }
 
-/** What a change is to someone who sees only what is chosen: an object may come into sight, or leave it. */
+/** The event for a filtered watch: an object may start or stop matching the selector. */
 function eventOf(
   change: StoreChange,
   chooses: (object: KubeObject) => boolean,

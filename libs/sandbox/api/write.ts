@@ -12,7 +12,7 @@ import { checkQuota } from './quota.ts';
 import { objectBody, type ResourceRequest, requiredName } from './request.ts';
 import type { Resource } from './resource.ts';
 
-/** What a write answers: the object as stored, and what the client should be told. */
+/** The result of a write: the stored object, and what to report to the client. */
 export interface Written {
   object: KubeObject;
   created: boolean;
@@ -136,7 +136,6 @@ function withName(object: KubeObject): KubeObject {
   return { ...object, metadata: { ...object.metadata, name: `${generateName}${suffix}` } };
 }
 
-/** What of an object's metadata no client writes. */
 const serverFields = [
   'uid',
   'resourceVersion',

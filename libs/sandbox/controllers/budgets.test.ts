@@ -30,7 +30,7 @@ function setUp(t: TestContext, spec: object): { store: Store; status: () => obje
   return { store, status };
 }
 
-test('a budget counts the ready pods it is about, and none that is going', (t) => {
+test('a PDB counts the ready pods that it selects, except terminating ones', (t) => {
   const { store, status } = setUp(t, { minAvailable: 2 });
   for (const name of ['a', 'b', 'c']) store.create(resourceTypes.pod, pod(name, true));
   store.create(resourceTypes.pod, pod('other', true, 'redis'));
@@ -57,7 +57,7 @@ test('a budget counts the ready pods it is about, and none that is going', (t) =
   });
 });
 
-test('how many may be away is as good a way to say it, also as a share', (t) => {
+test('maxUnavailable works too, also as a percentage', (t) => {
   const { store, status } = setUp(t, { maxUnavailable: '50%' });
   for (const name of ['a', 'b', 'c']) store.create(resourceTypes.pod, pod(name, true));
   assert.deepEqual(status(), {

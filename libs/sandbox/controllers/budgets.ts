@@ -4,7 +4,7 @@ import { listOf, objectOf, valueAt } from '../api/json.ts';
 import { matchesLabels } from '../api/selectors.ts';
 import type { Store } from '../store.ts';
 
-/** What a PodDisruptionBudget says of its pods, as the disruption controller counts them. */
+/** A PDB's status, as the disruption controller computes it. */
 export interface BudgetStatus {
   expectedPods: number;
   currentHealthy: number;
@@ -45,7 +45,7 @@ export function budgetStatus(store: Store, budget: KubeObject): BudgetStatus {
   };
 }
 
-/** Whether the budget is about this pod; one without a selector is about all (policy/v1). */
+/** Whether the PDB selects this pod. Here a PDB without a selector selects all. */
 export function covers(budget: KubeObject, pod: KubeObject): boolean {
   return matchesLabels(valueAt(budget, 'spec', 'selector'), pod);
 }

@@ -4,7 +4,7 @@ import { listOf, valueAt } from '../api/json.ts';
 import { claimProtection } from '../api/kinds/storage.ts';
 import type { Store } from '../store.ts';
 
-/** Lets a claim that is being deleted go once no pod that still runs uses it. */
+/** Releases a terminating PVC once no running pod uses it. */
 export function startClaims(store: Store): () => void {
   const release = (claim: KubeObject): void => {
     const { namespace, name, deletionTimestamp, finalizers } = claim.metadata;
@@ -17,7 +17,7 @@ export function startClaims(store: Store): () => void {
   };
   return store.watch(({ type, resource, object }) => {
     if (isSameResource(resource, resourceTypes.claim) && type !== 'DELETED') release(object);
-    // A pod matters here only when it stops using claims: when it goes or finishes.
+    // A pod matters only when it stops using its PVCs: on deletion or completion.
     if (!isSameResource(resource, resourceTypes.pod) || (type !== 'DELETED' && !isFinished(object))) return;
     for (const claim of store.list(resourceTypes.claim, object.metadata.namespace)) release(claim);
   });

@@ -8,7 +8,7 @@ import type { Store } from '../store.ts';
 
 const type = resourceTypes.customResourceDefinition;
 
-/** Declares CRDs established, and deletes their resources before a CRD goes. */
+/** Marks CRDs as established, and deletes their resources before a CRD is removed. */
 export function startDefinitions(store: Store, registry: Registry): () => void {
   const establish = (definition: KubeObject): void => {
     const spec = objectOf(definition['spec']);

@@ -11,7 +11,7 @@ export const endpointsType: ResourceType = {
   namespaced: true,
 };
 
-/** Keeps for every service with a selector the Endpoints of the same name: the pods it selects, by readiness. */
+/** Maintains the Endpoints of every Service that has a selector. */
 export function startEndpoints(store: Store): () => void {
   const sync = (service: KubeObject): void => {
     if (!isObjectWithFields(valueAt(service, 'spec', 'selector'))) return;

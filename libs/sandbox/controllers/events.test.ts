@@ -29,7 +29,7 @@ const event = (name: string) => ({
   metadata: { name, namespace: 'default' },
 });
 
-test('an Event goes an hour after it was written, and nothing else does', (t) => {
+test('Events, and only Events, expire an hour after they were written', (t) => {
   const { store, pass, left } = setUp(t);
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'pod', namespace: 'default' } };
   store.create(resourceTypes.pod, pod);
@@ -45,7 +45,7 @@ test('an Event goes an hour after it was written, and nothing else does', (t) =>
   assert.ok(store.get(resourceTypes.pod, 'default', 'pod'));
 });
 
-test('an Event that is counted up lives on from there', (t) => {
+test("updating an Event's count resets its TTL", (t) => {
   const { store, pass, left } = setUp(t);
   store.create(resourceTypes.event, event('counted'));
   store.create(resourceTypes.event, event('once'));
@@ -57,7 +57,7 @@ test('an Event that is counted up lives on from there', (t) => {
   assert.deepEqual(left(), []);
 });
 
-test('an Event that was deleted and made again counts as new', (t) => {
+test('a recreated Event counts as new', (t) => {
   const { store, pass, left } = setUp(t);
   store.create(resourceTypes.event, event('again'));
   pass(50 * minuteMs);

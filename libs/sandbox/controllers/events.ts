@@ -4,12 +4,12 @@ import type { Store } from '../store.ts';
 
 /** How long after its last write an Event is kept: the API server's `--event-ttl`, which is an hour by default. */
 export const eventLifetimeMs = 3_600_000;
-/** How often is looked, so an Event may live this much longer. */
+/** An Event may outlive its TTL by this much. */
 export const eventSweepMs = 60_000;
 
-/** Lets Events go an hour after they were last written, as the real API server does. `now` tells the time. */
+/** Deletes Events an hour after their last write, as the real API server does. */
 export function startEvents(store: Store, now: () => Date): () => void {
-  /** The longest unwritten comes first. */
+  /** Least recently written first. */
   const written = new Map<string, { event: KubeObject; atMs: number }>();
   const unwatch = store.watch(({ type, resource, object }) => {
     if (!isSameResource(resource, resourceTypes.event)) return;

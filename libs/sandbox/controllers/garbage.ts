@@ -10,8 +10,8 @@ interface Dependent {
 }
 
 /**
- * The garbage collector: an object goes when all its owners are gone, and forgets those that are. An owner that is deleted in the foreground waits
- * for the dependents that block it; one that is deleted with `Orphan` leaves them behind without a reference to it.
+ * The garbage collector: deletes an object once all its owners are gone, and drops references to deleted owners.
+ * Foreground deletion waits for blocking dependents. `Orphan` keeps the dependents and removes their reference.
  */
 export function startGarbage(store: Store, registry: Registry): () => void {
   /** Owner's uid → dependents, by their own uid. */
@@ -45,7 +45,7 @@ export function startGarbage(store: Store, registry: Registry): () => void {
     const resource = registry
       .all()
       .find(({ type }) => type.group === group && type.version === version && type.kind === owner.kind);
-    // An owner of a kind that is not known (any more) cannot be seen, so it is not taken for gone.
+    // An owner of an unknown kind cannot be looked up, so assume that it exists.
     if (!resource) return true;
     const namespace = resource.type.namespaced ? dependent.metadata.namespace : undefined;
     return store.get(storageType(resource), namespace, owner.name)?.metadata.uid === owner.uid;
@@ -109,7 +109,7 @@ export function startGarbage(store: Store, registry: Registry): () => void {
     for (const owner of left ?? []) revisit(owner, object);
   });
 
-  /** It has one dependent less, and may have been waiting for that. */
+  /** The owner may have been waiting for this dependent. */
   function revisit(owner: OwnerReference, dependent: KubeObject): void {
     for (const resource of registry.all()) {
       if (resource.type.kind !== owner.kind) continue;

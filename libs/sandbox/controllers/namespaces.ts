@@ -14,8 +14,7 @@ const serviceAccount: ResourceType = {
 };
 
 /**
- * Makes the namespaces that are always there, gives each its default service account, and empties one that is being
- * deleted before it goes.
+ * Creates the permanent namespaces and each namespace's default service account, and empties terminating namespaces.
  */
 export function startNamespaces(store: Store, registry: Registry): () => void {
   const namespaced = () =>

@@ -3,18 +3,17 @@ import { createServer, type Server } from 'node:net';
 import { QuorateError } from '../../errors/catalogue.ts';
 
 /**
- * The port whose listener marks a range as taken. No well-known server listens on it (a kubelet of this machine has
- * 10250 on every address), and Linux gives it to no connection.
+ * A listener on this port locks a range. No well-known server uses it (a local kubelet has 10250 on every address), and
+ * it is outside Linux's ephemeral range.
  */
 const lockPort = 61_250;
 
 /**
- * A range of loopback addresses, 127.X.0.0/16, that belongs to this sandbox alone: the node is 127.X.0.1, pods come
- * from the lower half, services from the upper. Addresses are given in turn, so that one comes back only after
- * 32,000 others; nothing has to be returned.
+ * This sandbox's own loopback range, 127.X.0.0/16. The node is 127.X.0.1, pods use the lower half, and Services the
+ * upper. Allocation is round-robin, so an address is reused only after 32,000 others and need not be released.
  */
 export class Addresses {
-  /** How all of them begin: `127.X`. */
+  /** The prefix, `127.X`. */
   readonly network: string;
   readonly node: string;
   readonly #lock: Server;

@@ -7,7 +7,7 @@ import type { ClaimFolder } from './volumes.ts';
 
 export const nodeName = 'sandbox';
 
-/** Says on a pod which programs really run, as the sandbox has those of the machine and not those of the image. */
+/** Records which programs a pod really runs, since the sandbox uses the machine's and not the image's. */
 export const runsAnnotation = 'sandbox.quorate.io/runs';
 
 /**
@@ -57,7 +57,7 @@ export function bindPod(
   };
 }
 
-/** The pod with the note of what really runs; the very same object where that is noted already. */
+/** The pod with `runsAnnotation`; the same object if that is up to date. */
 export function withPrograms(pod: KubeObject, images: ImageTable): KubeObject {
   const runs = programsOf(pod, images);
   const { annotations } = pod.metadata;
@@ -65,7 +65,7 @@ export function withPrograms(pod: KubeObject, images: ImageTable): KubeObject {
   return { ...pod, metadata: { ...pod.metadata, annotations: { ...annotations, [runsAnnotation]: runs } } };
 }
 
-/** What Kubernetes says of the pods of a node that it has lost: nothing but that they are not ready. */
+/** Kubernetes only marks the pods of a lost node as not ready. */
 export function withoutReady(pod: KubeObject, now: string): KubeObject {
   const status = podStatusOf(pod);
   const conditions = mergeConditions(status.conditions ?? [], [{ type: 'Ready', status: 'False' }], now);
@@ -78,13 +78,13 @@ export function withoutAddress(pod: KubeObject): KubeObject {
   return { ...pod, status };
 }
 
-/** What the images of a pod's containers really are, each once. */
+/** The distinct programs behind a pod's images. */
 function programsOf(pod: KubeObject, images: ImageTable): string {
   const all = podSpecOf(pod).containers.flatMap(({ image = '', command = [] }) => {
     try {
       return findImage(images, image, command.length > 0).runs ?? [];
     } catch {
-      // An image that does not exist runs nothing; the container itself will say so.
+      // The container itself reports a missing image.
       return [];
     }
   });

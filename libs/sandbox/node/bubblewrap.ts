@@ -19,7 +19,7 @@ export interface Box {
   command: string[];
 }
 
-/** The folders of a root that programs need; all else of it stays out of the container's sight. */
+/** The root folders that programs need; the rest is hidden from the container. */
 const systemFolders = ['usr', 'bin', 'sbin', 'lib', 'lib32', 'lib64', 'libx32', 'opt'];
 
 /** What programs need of `/etc`: accounts, name services, libraries, certificates; nothing private. */
@@ -45,7 +45,7 @@ export function bubblewrapArguments(box: Box, rootless: boolean): string[] {
     ...systemMounts(box.image),
     ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/dev/shm', '--perms', '1777', '--tmpfs', '/tmp'],
     ...['--dir', '/run', '--dir', '/var/tmp', '--dir', '/root'],
-    // Some allocators want to know how many processors there are.
+    // Some allocators read the CPU count.
     ...['--ro-bind-try', '/sys/devices/system/cpu', '/sys/devices/system/cpu'],
     ...(box.namesFolder ? ['--ro-bind', box.namesFolder, '/sandbox/names'] : []),
     ...['--symlink', '/sandbox/names/hosts', '/etc/hosts'],
@@ -65,18 +65,18 @@ export function bubblewrapArguments(box: Box, rootless: boolean): string[] {
   ];
 }
 
-/** Whether a container has a user namespace, in which whoever runs the sandbox is somebody else. */
+/** Whether a container has a user namespace that maps the sandbox's user to another uid. */
 export const isMapped = ({ user }: FoundImage, rootless: boolean): boolean => rootless || user !== undefined;
 
 /** The environment every container starts from. */
 export function baseEnvironment(hostname: string): Record<string, string> {
-  // Go's own resolver keeps a hosts file for 5 s; the C library's, which Debian's programs can use, reads it anew.
+  // Go's resolver caches the hosts file for 5 s. The libc resolver, which Debian's programs can use, rereads it.
   return { PATH: searchPath, HOSTNAME: hostname, HOME: '/root', GODEBUG: 'netdns=cgo' };
 }
 
 function systemMounts({ root, folders: own = {} }: FoundImage): string[] {
   const present = new Set(readdirSync(root));
-  // Nothing can be put into a folder of the machine that is not there.
+  // A mount point cannot be created inside a folder bound from the machine.
   const hasOwnOpt = Object.keys(own).some((target) => target.startsWith('/opt/'));
   const folders = systemFolders
     .filter((name) => present.has(name) && !(name === 'opt' && hasOwnOpt))

@@ -21,10 +21,7 @@ const storageClassType = {
   namespaced: false,
 };
 
-/**
- * Persistent volume claims as folders: a claim is bound as soon as it exists, unless it asks for a storage class that
- * does not, and its folder goes with it.
- */
+/** PVCs as folders. A PVC is bound at once unless its StorageClass is missing, and its folder is deleted with it. */
 export class Claims {
   readonly #store: Store;
   readonly #folder: string;
@@ -35,7 +32,7 @@ export class Claims {
     mkdirSync(folder, { recursive: true });
   }
 
-  /** Binds every claim that is not bound yet. */
+  /** Binds every unbound PVC. */
   bind(): void {
     for (const { metadata } of this.#store.list(resourceTypes.claim)) {
       this.#store.update(resourceTypes.claim, metadata.namespace, metadata.name, (claim) =>
@@ -44,13 +41,13 @@ export class Claims {
     }
   }
 
-  /** Removes what a claim held, once the claim itself is gone. */
+  /** Removes the data of a deleted PVC. */
   removed(claim: KubeObject): void {
     const volume = (claim['spec'] as ClaimSpec | undefined)?.volumeName;
     if (volume) rmSync(join(this.#folder, volume), { recursive: true, force: true });
   }
 
-  /** The folder of a claim; throws `Waiting` in the scheduler's words where it cannot be used. */
+  /** A PVC's folder; throws `Waiting` with the scheduler's message if it is unusable. */
   folder(namespace: string, name: string): string {
     const claim = this.#store.get(resourceTypes.claim, namespace, name);
     if (!claim) throw new Waiting('Unschedulable', `persistentvolumeclaim "${name}" not found`);
@@ -65,7 +62,7 @@ export class Claims {
     return join(this.#folder, volume);
   }
 
-  /** A lost disk: the claim stays, what it held is gone. Answers whether there is such a claim. */
+  /** Wipes a PVC's data but keeps the PVC. Returns whether it exists. */
   empty(namespace: string, name: string): boolean {
     const claim = this.#store.get(resourceTypes.claim, namespace, name);
     const volume = (claim?.['spec'] as ClaimSpec | undefined)?.volumeName;

@@ -22,11 +22,11 @@ export interface Surroundings {
   address: string;
   restartPolicy: 'Always' | 'OnFailure' | 'Never';
   terminationGraceMs: number;
-  /** The latest of everything that the pod says about this container; throws `Waiting` where something is missing. */
+  /** Resolves the container's current configuration; throws `Waiting` if something is missing. */
   prepare(spec: ContainerSpec): { box: Box; environment: Record<string, string> };
   /** Settles at the next change of anything that `prepare` reads, or with `signal`. */
   nextChange(signal: AbortSignal): Promise<void>;
-  /** Called whenever `status` would answer something new. */
+  /** Called whenever `status` changes. */
   changed(): void;
 }
 
@@ -37,7 +37,7 @@ export class Container {
   #spec: ContainerSpec;
   readonly #around: Surroundings;
   readonly #stopping = new AbortController();
-  /** Aborted when another image is wanted; every image has one of its own. */
+  /** Aborted and replaced when the image changes. */
   #imageChange = new AbortController();
   #state: ContainerState = creating;
   #lastState: ContainerState = {};
@@ -65,7 +65,7 @@ export class Container {
     return this.#spec;
   }
 
-  /** Runs the container again and again, as its restart policy says, until it has ended for good or is stopped. */
+  /** Runs and restarts the container according to its restart policy, until it finishes or is stopped. */
   async run(): Promise<void> {
     let backoff = new Backoff();
     while (!this.#stopping.signal.aborted) {
@@ -79,13 +79,13 @@ export class Container {
       if (isOver && !otherImage.aborted) return;
       await this.#pause(backoff.next(performance.now() - startedMs), otherImage);
       if (this.#stopping.signal.aborted) return;
-      // Another image is another container to the kubelet: it starts at once, whatever the policy, and with no past.
+      // To the kubelet a new image is a new container: it starts at once, whatever the policy, with no back-off.
       if (otherImage.aborted) backoff = new Backoff();
       this.#run += 1;
     }
   }
 
-  /** Another image for the container: if it runs it is asked to end, and then starts again with the new one. */
+  /** Stops a running container gracefully and restarts it with the new image. */
   changeImage(image: string): void {
     if (image === this.#spec.image) return;
     this.#spec = { ...this.#spec, image };
@@ -186,7 +186,6 @@ export class Container {
     return exit;
   }
 
-  /** What probes of this run ask. */
   #target(container: Joinable): ProbeTarget {
     const { address } = this.#around;
     const ports = (this.#spec.ports ?? []).flatMap(({ name, containerPort }) =>
@@ -219,7 +218,7 @@ export class Container {
     const timer = setTimeout(() => void process.kill(), graceMs);
     if (ask && graceMs > 0) {
       const hook = this.#spec.lifecycle?.preStop?.exec;
-      // The container ends whatever becomes of its hook.
+      // The container stops even if its hook fails.
       if (hook && this.joinable) await Promise.allSettled([execOnce(this.joinable, hook.command, graceMs)]);
       await process.terminate();
     }
@@ -231,7 +230,7 @@ export class Container {
     if (pauseMs === 0 || otherImage.aborted) return;
     const message = `back-off ${pauseMs / 1_000}s restarting failed container=${this.#spec.name}`;
     this.#become({ waiting: { reason: 'CrashLoopBackOff', message } });
-    // Cut short when the container is stopped or gets another image; whoever called looks at that next.
+    // Aborted by a stop or an image change, which the caller checks next.
     const signal = AbortSignal.any([this.#stopping.signal, otherImage]);
     await sleep(pauseMs, undefined, { signal }).catch(() => {});
   }
@@ -242,7 +241,7 @@ export class Container {
     this.#around.changed();
   }
 
-  /** The log of a new run. That of the run before stays readable, an older one goes. */
+  /** Starts a new log, keeping only that of the previous run. */
   #newLog(): LogFile {
     this.#previousLog?.remove();
     this.#previousLog = this.#log;

@@ -33,7 +33,7 @@ test('later entries see earlier ones, and objects are read', () => {
   });
 });
 
-test('what is missing makes the container wait, with the reason', () => {
+test('a missing reference makes the container wait, with the reason', () => {
   const from = (valueFrom: object) => () =>
     environmentOf(pod, { name: 'c', env: [{ name: 'X', valueFrom }] }, {}, read);
   const waits = (message: RegExp) => (error: unknown) =>

@@ -13,8 +13,8 @@ import {
 export type ReadEntries = (kind: 'ConfigMap' | 'Secret', name: string) => Record<string, Buffer> | undefined;
 
 /**
- * The environment of one container: the image's, then envFrom, then env in order, each expanded with what stands
- * before it. Throws `Waiting` (CreateContainerConfigError) where something it refers to is missing.
+ * A container's environment: the image's, then envFrom, then env in order, each expanded with the earlier entries.
+ * Throws `Waiting` (CreateContainerConfigError) on a missing reference.
  */
 export function environmentOf(
   pod: KubeObject,

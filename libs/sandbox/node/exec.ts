@@ -3,9 +3,9 @@ import { constants } from 'node:os';
 import { Readable, Writable } from 'node:stream';
 import type { ExecOptions, ExecSession } from '../runtime.ts';
 
-/** A running container, as a command needs to know it to join it. */
+/** What a command needs to join a running container. */
 export interface Joinable {
-  /** The container's main process as the machine sees it. */
+  /** The host PID of the container's main process. */
   pid: number;
   environment: Record<string, string>;
   workingDirectory: string;
@@ -25,15 +25,15 @@ export function joinCommand(container: Joinable, command: string[]): string[] {
 }
 
 /**
- * Runs `command` in the container. With a terminal, `script` (util-linux) provides one, and everything that is printed
- * comes on stdout, as a terminal has only one way out.
+ * Runs `command` in the container. `script` (util-linux) provides the TTY if one is requested; all output then goes to
+ * stdout.
  */
 export function startExec(container: Joinable, command: string[], options: ExecOptions): ExecSession {
   const joined = joinCommand(container, command);
   const [program = '', ...args] = options.tty
     ? ['script', '--quiet', '--return', '--flush', '--command', joined.map(quoted).join(' '), '/dev/null']
     : joined;
-  // `script` and `nsenter` are the machine's, found on its PATH; nothing else of this process is handed on.
+  // `script` and `nsenter` come from the host's PATH. No other variable is inherited.
   const env = { ...container.environment, PATH: `${container.environment['PATH']}:${process.env['PATH']}` };
   const child = spawn(program, args, {
     env: options.tty ? { TERM: 'xterm', SHELL: '/bin/sh', ...env } : env,
@@ -41,7 +41,7 @@ export function startExec(container: Joinable, command: string[], options: ExecO
     // In a process group of its own, so that ending it reaches the command behind `nsenter` as well.
     detached: true,
   });
-  // A caller may still write when the command has ended; its exit code says all there is to say.
+  // The caller may still write after the command has exited. The exit code is enough.
   child.stdin?.on('error', () => {});
   return {
     stdin: child.stdin ?? new Writable({ write: (_chunk, _encoding, done) => done() }),
@@ -52,7 +52,7 @@ export function startExec(container: Joinable, command: string[], options: ExecO
   };
 }
 
-/** Runs `command` in the container until it ends or `timeoutMs` have passed; answers its exit code and output. */
+/** Runs `command` in the container with a timeout; returns its exit code and output. */
 export async function execOnce(
   container: Joinable,
   command: string[],
@@ -84,7 +84,7 @@ function endGroup(child: ChildProcess): void {
   try {
     if (child.pid !== undefined && child.exitCode === null) process.kill(-child.pid, 'SIGKILL');
   } catch {
-    // The group has ended by itself meanwhile, which is what was wanted.
+    // The group has already exited.
   }
 }
 

@@ -15,6 +15,6 @@ test('text without a dollar sign stays as it is', () => {
   fc.assert(fc.property(plain, (text) => expand(text, { A: '1' }) === text));
 });
 
-test('what an escaped text says is the text', () => {
+test('expanding an escaped text returns the original', () => {
   fc.assert(fc.property(fc.string(), (text) => expand(text.replaceAll('$', '$$$$'), { A: '1' }) === text));
 });

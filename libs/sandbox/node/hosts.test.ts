@@ -29,7 +29,7 @@ function names(text: string): Map<string, string[]> {
   return found;
 }
 
-test('a service with an address has all its names, the shortest only at home', () => {
+test('a service with a cluster IP has all its names, the shortest only in its own namespace', () => {
   const services = [service('web', { clusterIP: '127.9.128.1' })];
   const home = names(serviceHosts(services, [], 'n'));
   assert.deepEqual([...home.keys()], ['web.n.svc.cluster.local', 'web.n.svc', 'web.n', 'web']);
@@ -37,7 +37,7 @@ test('a service with an address has all its names, the shortest only at home', (
   assert.deepEqual(home.get('web.n.svc'), ['127.9.128.1']);
 });
 
-test('a headless service stands for its pods, and each pod for itself', () => {
+test('a headless service resolves to its pods, and each pod has its own name', () => {
   const named = { hostname: 'db-1', subdomain: 'db' };
   const pods = [pod('db-1', '127.9.0.2', named), pod('x', '127.9.0.3')];
   const found = names(serviceHosts([service('db', headless)], pods, 'n'));
@@ -54,7 +54,7 @@ test('a pod that is not ready counts only where the service says so', () => {
   assert.deepEqual(names(serviceHosts([published], pods, 'n')).get('db-1.db.n.svc'), ['127.9.0.2']);
 });
 
-test('finished pods and pods of other services have no place', () => {
+test('finished pods and pods of other services are left out', () => {
   const finished = pod('a', '127.9.0.2');
   finished['status'] = { podIP: '127.9.0.2', phase: 'Succeeded' };
   const other = pod('b', '127.9.0.3');

@@ -7,7 +7,7 @@ interface ServiceSpec {
   publishNotReadyAddresses?: boolean;
 }
 
-/** An address and the names it answers to inside one namespace's pods. */
+/** An address and its names, as seen from one namespace. */
 type Names = Map<string, Set<string>>;
 
 /**
@@ -47,7 +47,7 @@ export function podHosts(pod: KubeObject, serviceLines: string): string {
   return `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n${self}${serviceLines}`;
 }
 
-/** A pod's host name: the one it asks for, else its own name, cut to what a host name may be. */
+/** The pod's `hostname` or else its name, truncated to the hostname limit. */
 export function hostnameOf(pod: KubeObject): string {
   return podSpecOf(pod).hostname ?? pod.metadata.name.slice(0, 63).replace(/[-.]+$/, '');
 }

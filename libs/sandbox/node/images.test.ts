@@ -12,14 +12,14 @@ test('a reference is read by its last part', () => {
 
 const installed = ['etcd:3.9.1', { root: '/', programs: {} }] as const;
 
-test('of one version, any other is that one; an image that is not known is the programs of the machine', () => {
+test("a single version serves any tag; an unknown image uses the machine's programs", () => {
   const table = new Map([installed]);
   const image = findImage(table, 'quay.io/coreos/etcd:3.2.13', false);
   assert.deepEqual([image.root, image.command, image.runs], ['/', ['etcd'], 'etcd 3.9.1']);
   assert.equal(findImage(table, 'busybox', true).root, '/');
 });
 
-test('with versions to choose from, each is just itself, and others do not exist', () => {
+test('with several versions, only those exist', () => {
   const table = new Map([installed, ['etcd:3.5.16', { root: '/roots/etcd', programs: {} }]]);
   assert.equal(findImage(table, 'gcr.io/etcd-development/etcd:v3.5.16', true).root, '/roots/etcd');
   assert.equal(findImage(table, 'quay.io/coreos/etcd:v3.9.1', true).root, '/');
@@ -30,7 +30,7 @@ test('with versions to choose from, each is just itself, and others do not exist
   );
 });
 
-test('what cannot run says why', () => {
+test('an image that cannot run reports why', () => {
   assert.throws(
     () => findImage(new Map(), 'nginx:1', false),
     (error) =>

@@ -8,16 +8,16 @@ export interface Image {
   root: string;
   /** Programs put in front of the container's PATH: name → file on this machine. */
   programs: Record<string, string>;
-  /** Folders of this machine that it has as well: where they are in it → where they are here. */
+  /** Extra host folders: container path → host path. */
   folders?: Record<string, string>;
-  /** As which user it runs; as root if absent. */
+  /** Defaults to root. */
   user?: number;
 }
 
 /** The images that a sandbox offers: `<name>:<version>` → image. A container that names no command runs `<name>`. */
 export type ImageTable = Map<string, Image>;
 
-/** An image as a container finds it. */
+/** A resolved image. */
 export interface FoundImage extends Image {
   /** What runs when the container names no command. */
   command?: string[];
@@ -32,13 +32,13 @@ export function parseReference(reference: string): { name: string; version: stri
   return { name, version: tag.replace(/^v(?=\d)/, '') };
 }
 
-/** An image of this name exists nowhere, so that everybody can see what comes of that. */
+/** This image never exists, so that pull failures can be tried out. */
 const absentImage = 'none';
 
 /**
- * The image for a reference: the exact version if there is one; the only one of that name, whatever its version; else the
- * machine's programs at large, for which the container must name a command. Throws `Waiting` where nothing fits; of a
- * name of which several versions are offered, just these exist, as in a registry.
+ * Resolves a reference to the exact version, or else to the only image of that name, or else to the machine's programs,
+ * which needs a command. If a name has several versions, only those exist, as in a registry. Throws `Waiting` if
+ * nothing fits.
  */
 export function findImage(table: ImageTable, reference: string, hasCommand: boolean): FoundImage {
   const { name, version } = parseReference(reference);

@@ -20,7 +20,7 @@ async function all(log: LogFile, options: object = {}): Promise<string> {
   return text;
 }
 
-test('lines come whole, with their times on demand', async (t) => {
+test('lines are complete, with optional timestamps', async (t) => {
   const log = logFile(t);
   log.append(Buffer.from('one\ntw'), new Date(1_000));
   assert.equal(await all(log), 'one\n');
@@ -48,7 +48,7 @@ test('a follower gets what comes later, until the run ends', async (t) => {
   assert.equal((await following.next()).done, true);
 });
 
-test('a follower that leaves is let go', async (t) => {
+test('a follower that disconnects is released', async (t) => {
   const log = logFile(t);
   const leaving = new AbortController();
   const following = log.read({ follow: true, timestamps: false, signal: leaving.signal });

@@ -6,10 +6,7 @@ interface Line {
   text: string;
 }
 
-/**
- * What one run of a container printed: a file with one line each of the form `<time> <text>`, so that a reader can ask
- * for times. A line is stored when it is complete.
- */
+/** The output of one container run, as a file of `<time> <text>` lines. A line is stored once it is complete. */
 export class LogFile {
   readonly #path: string;
   readonly #file: number;
@@ -31,7 +28,6 @@ export class LogFile {
     this.#write(lines, now);
   }
 
-  /** No more will come. */
   end(now: Date = new Date()): void {
     if (this.#ended) return;
     if (this.#partial !== '') this.#write([this.#partial], now);
@@ -71,7 +67,7 @@ export class LogFile {
       if (text.length > 0) yield text.join('');
       if (offset === this.#size) {
         if (!options.follow || this.#ended || options.signal.aborted) return;
-        // Settled by the signal as well, which the next turn sees.
+        // An abort also settles this; the next iteration checks for it.
         await once(this.#changes, 'change', { signal: options.signal }).catch(() => {});
       }
       lines = this.#linesFrom(offset);

@@ -34,7 +34,7 @@ const otherKinds = new Set([
   ...['Node', 'Service', 'Endpoints', 'PersistentVolumeClaim', 'StorageClass', 'ConfigMap', 'Secret'],
 ]);
 
-/** How long containers have to end by themselves when the sandbox stops. */
+/** The containers' grace period when the sandbox stops. */
 const closeGraceMs = 2_000;
 
 /** The one node of the sandbox: runs every pod of the store as processes of this machine. */
@@ -88,7 +88,7 @@ export class SandboxNode implements NodeFaults {
     return this.#addresses.service();
   }
 
-  // What these three promise is said in NodeFaults.
+  // NodeFaults documents these three.
 
   async die(): Promise<void> {
     this.#alive = false;
@@ -118,7 +118,7 @@ export class SandboxNode implements NodeFaults {
     return this.#claims.empty(namespace, name);
   }
 
-  /** Ends all containers, politely for a moment, and gives back what was taken. The volumes stay. */
+  /** Stops all containers with a short grace period and releases resources. The volumes stay. */
   async close(): Promise<void> {
     this.#closed = true;
     this.#unwatch();
@@ -132,7 +132,7 @@ export class SandboxNode implements NodeFaults {
     if (type === 'DELETED' && object.kind === 'PersistentVolumeClaim') this.#claims.removed(object);
     if (type === 'DELETED' && object.kind === 'Pod') void this.#forget(object);
     if (object.kind === 'ConfigMap' || object.kind === 'Secret') this.#syncVolumes([...this.#pods.values()]);
-    // Files may come from its own labels and annotations.
+    // Downward API files depend on the pod's labels and annotations.
     const changed = type === 'MODIFIED' && this.#pods.get(object.metadata.uid ?? '');
     if (changed) this.#syncVolumes([changed]);
     this.#syncSoon();
@@ -148,7 +148,7 @@ export class SandboxNode implements NodeFaults {
     });
   }
 
-  /** Claims, then addresses, then names, then processes: each can count on the ones before. */
+  /** PVCs, then addresses, then names, then processes: each depends on the ones before. */
   #sync(): void {
     this.#claims.bind();
     for (const pod of this.#store.list(resourceTypes.pod)) this.#bind(pod);
@@ -191,7 +191,7 @@ export class SandboxNode implements NodeFaults {
       folder: join(this.#folder, 'pods', uid),
       claimFolder: (namespace, claim) => this.#claims.folder(namespace, claim),
       nextChange: async (signal) => {
-        // Settled by the signal as well: whoever waits looks at it next.
+        // An abort also settles this; the caller checks for it next.
         await once(this.#changes, 'change', { signal }).catch(() => {});
       },
     });
@@ -218,7 +218,7 @@ export class SandboxNode implements NodeFaults {
     this.#store.delete(resourceTypes.pod, namespace, name, { gracePeriodSeconds: 0, uid });
   }
 
-  /** The object is gone: whatever may still run of it ends now. */
+  /** The pod object is gone, so kill whatever still runs. */
   async #forget({ metadata: { uid = '' } }: KubeObject): Promise<void> {
     const pod = this.#pods.get(uid);
     this.#pods.delete(uid);
@@ -241,7 +241,7 @@ export class SandboxNode implements NodeFaults {
       try {
         pod.refreshVolumes();
       } catch (error) {
-        // As the kubelet: an object taken away under a running pod leaves its files as they are.
+        // As with the kubelet, deleting an object leaves a running pod's files unchanged.
         this.#log.debug({ uid: pod.uid, error }, 'cannot refresh the volumes of a pod');
       }
     }

@@ -62,7 +62,9 @@ export class Pod {
     await Promise.all(this.#containers.map((container) => container.run()));
   }
 
-  /** Ends all containers within `graceMs`; the object is the caller's to remove. May be called again to shorten it. */
+  /**
+   * Stops all containers within `graceMs`; the caller removes the object. A later call may shorten the grace period.
+   */
   async stop(graceMs: number): Promise<void> {
     if (graceMs < this.#graceMs) {
       this.#graceMs = graceMs;
@@ -71,7 +73,7 @@ export class Pod {
     await this.#stopped;
   }
 
-  /** As if the machine lost its power: everything ends at once, and nobody is told. */
+  /** Simulates power loss: kills everything at once and reports nothing. */
   async die(): Promise<void> {
     this.#silent = true;
     await this.stop(0);
@@ -96,7 +98,7 @@ export class Pod {
     if (!this.#stopped && this.#all().some(({ joinable }) => joinable)) this.#volumes();
   }
 
-  /** Brings the images of running containers up to date: all that may change in the spec of a pod that runs. */
+  /** Updates the container images, the only mutable part of a running pod's spec. */
   changeImages({ containers }: PodSpec): void {
     for (const { name, image } of containers) {
       if (image !== undefined) this.container(name)?.changeImage(image);
@@ -156,7 +158,7 @@ export class Pod {
       namesFolder: join(this.#around.folder, 'names'),
       mounts: mountsOf(spec, this.#volumes()),
       workingDirectory: spec.workingDir || '/',
-      // A pod has the machine's network here, and one address in it: all of its own are that one.
+      // Pods share the host network here, so "all addresses" must mean the pod's own IP.
       command: words.map((word) =>
         expand(word, environment).replaceAll('0.0.0.0', podStatusOf(pod).podIP ?? ''),
       ),
@@ -176,7 +178,7 @@ export class Pod {
     return Object.fromEntries([...decode('data', encoding), ...decode('binaryData', 'base64')]);
   };
 
-  /** Several containers may change at once: one write tells of all. */
+  /** Batches simultaneous container changes into one write. */
   #writeStatusSoon(): void {
     if (this.#statusDue) return;
     this.#statusDue = true;

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
 import { ProbeVerdict, probeOnce } from './probe.ts';
 
-test('a verdict needs enough equal answers in a row', () => {
+test('a verdict needs enough consecutive equal results', () => {
   const verdict = new ProbeVerdict({ successThreshold: 2, failureThreshold: 3 });
   const answers = [true, true, false, false, true, false, false, false, false];
   const verdicts = [undefined, true, undefined, undefined, undefined, undefined, undefined, false, false];
@@ -23,7 +23,7 @@ test('by default one success suffices, and three failures', () => {
   );
 });
 
-test('HTTP: below 400 is well, other answers and none are not', async (t) => {
+test('HTTP: a status below 400 succeeds; any other, or no response, fails', async (t) => {
   const server = createServer((request, response) => {
     if (request.url === '/silent') return;
     response.statusCode = Number(request.url?.slice(1));
@@ -39,7 +39,7 @@ test('HTTP: below 400 is well, other answers and none are not', async (t) => {
     environment: {},
     exec: async () => ({ code: 0, output: '' }),
   };
-  // What is answered has time: a process that stands still for a second is no answer too late.
+  // A long timeout, so that a stall of the test process does not fail the probe.
   const timeoutSeconds = 60;
   const ask = (path: string, at: number | string = 'web') =>
     probeOnce({ httpGet: { path, port: at }, timeoutSeconds }, target);

@@ -7,7 +7,6 @@ import { messageOf } from '../../errors/catalogue.ts';
 import { expand } from './expand.ts';
 import type { ProbeSpec } from './spec.ts';
 
-/** What a probe asks. */
 export interface ProbeTarget {
   address: string;
   /** Named ports of the container. */
@@ -21,7 +20,7 @@ export interface ProbeResult {
   message: string;
 }
 
-/** Turns single answers into a verdict: it changes only after enough of them in a row. */
+/** Applies a probe's success and failure thresholds. */
 export class ProbeVerdict {
   readonly #successThreshold: number;
   readonly #failureThreshold: number;
@@ -33,7 +32,7 @@ export class ProbeVerdict {
     this.#failureThreshold = probe.failureThreshold ?? 3;
   }
 
-  /** `true` or `false` from the answer on that makes it so, `undefined` while the answers do not suffice. */
+  /** The verdict once a threshold is reached, otherwise `undefined`. */
   answer(ok: boolean): boolean | undefined {
     this.#inARow = ok === this.#last ? this.#inARow + 1 : 1;
     this.#last = ok;
@@ -42,8 +41,8 @@ export class ProbeVerdict {
 }
 
 /**
- * Probes until `signal` is aborted: first after the initial delay, then every period. `onVerdict` is called with each
- * verdict that the thresholds allow; whoever listens knows what was so before.
+ * Probes after the initial delay and then every period, until `signal` is aborted. `onVerdict` gets every verdict,
+ * changed or not.
  */
 export async function runProbe(
   probe: ProbeSpec,
@@ -69,7 +68,7 @@ export async function runProbe(
   }
 }
 
-/** One answer, within the probe's timeout. */
+/** One attempt, within the probe's timeout. */
 export async function probeOnce(probe: ProbeSpec, target: ProbeTarget): Promise<ProbeResult> {
   const timeoutMs = (probe.timeoutSeconds ?? 1) * 1_000;
   try {
@@ -99,13 +98,13 @@ async function probeHttp(
     agent: false as const,
     signal: AbortSignal.timeout(timeoutMs),
   };
-  // As the kubelet: whoever serves the probe needs no certificate that anybody trusts.
+  // Like the kubelet, skip certificate verification.
   const request =
     scheme === 'HTTPS' ? httpsRequest({ ...options, rejectUnauthorized: false }) : httpRequest(options);
   request.end();
   const [response] = (await once(request, 'response')) as [import('node:http').IncomingMessage];
   response.resume();
-  // An answer that breaks off is still the answer that its status says.
+  // The status counts even if the body is truncated.
   response.on('error', () => {});
   const status = response.statusCode ?? 0;
   const ok = status >= 200 && status < 400;

@@ -1,12 +1,11 @@
 import { type ProbeTarget, runProbe } from './probe.ts';
 import type { ContainerSpec, ProbeSpec } from './spec.ts';
 
-/** What the probes of a container have to say. */
 export interface ProbeListener {
   /** The startup probe succeeded (or there is none). */
   started(): void;
   ready(ready: boolean): void;
-  /** The startup or the liveness probe failed: the container is to be started again. Called at most once. */
+  /** The startup or liveness probe failed, so the container must restart. Called at most once. */
   failed(probe: ProbeSpec): void;
 }
 

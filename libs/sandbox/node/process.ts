@@ -12,11 +12,11 @@ export interface Exit {
 
 /** One run of a container. */
 export interface ContainerProcess {
-  /** The main process as the machine sees it, once it runs; `undefined` where bubblewrap failed before there was one. */
+  /** The host PID of the main process once it runs; `undefined` if bubblewrap failed first. */
   readonly pid: Promise<number | undefined>;
   /** Settles when every process of the container is gone and all its output has been handed on. */
   readonly exited: Promise<Exit>;
-  /** Asks the main process to end (SIGTERM). */
+  /** Sends SIGTERM to the main process. */
   terminate(): Promise<void>;
   /** Ends the main process, and with it its whole PID namespace (SIGKILL). */
   kill(): Promise<void>;
@@ -50,14 +50,14 @@ export function startProcess(
     child.on('close', (code, signal) => {
       ended = true;
       main.resolve(undefined);
-      // Bubblewrap reports an exit code only of a command that it could run. Killed itself, it takes the container along.
+      // Bubblewrap reports an exit code only if it could run the command. Killing bubblewrap kills the container.
       if (exitCode !== undefined) resolve({ code: exitCode, started: true });
       else if (signal !== null) resolve({ code: 137, started: true });
       else resolve({ code: code ?? 128, started: false });
     });
   });
 
-  /** Whether bubblewrap still makes the container: nothing of it runs yet, and whoever joined it would miss a part. */
+  /** Whether bubblewrap is still setting up the container. Joining it now would find it incomplete. */
   const isBeingMade = (pid: number): boolean => {
     try {
       return readlinkSync(`/proc/${pid}/exe`) === bubblewrap;
@@ -75,10 +75,10 @@ export function startProcess(
     const pid = await main.promise;
     if (pid === undefined || ended) return;
     try {
-      // What does not run yet would not hear SIGTERM.
+      // A command that has not started would miss SIGTERM.
       process.kill(pid, isBeingMade(pid) ? 'SIGKILL' : signal);
     } catch {
-      // The process has ended by itself meanwhile, which is what was wanted.
+      // The process has already exited.
     }
   };
   return { pid: running(), exited, terminate: () => send('SIGTERM'), kill: () => send('SIGKILL') };

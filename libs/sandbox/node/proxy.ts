@@ -20,7 +20,7 @@ interface Listener {
   next: number;
 }
 
-/** A TCP proxy on the address and ports of every service that has one, to its ready endpoints in turn. */
+/** A round-robin TCP proxy from each Service's cluster IP and ports to its ready endpoints. */
 export class ServiceProxy {
   readonly #log: Log;
   readonly #listeners = new Map<string, Listener>();
@@ -29,7 +29,7 @@ export class ServiceProxy {
     this.#log = log;
   }
 
-  /** Opens, closes and redirects listeners so that they are what the services and their endpoints say. */
+  /** Opens, closes and redirects listeners to match the Services and Endpoints. */
   sync(services: KubeObject[], endpoints: KubeObject[]): void {
     const wanted = new Set<string>();
     for (const service of services) {
@@ -76,8 +76,8 @@ export class ServiceProxy {
     ] as const) {
       listener.sockets.add(socket);
       socket.setNoDelay(true);
-      // What one side suffers, the other sees as an end: a proxy can say no more. Not by a reset: Node 24 may then never
-      // finish closing the handle, and the process spins for ever at its exit.
+      // An error on one side closes the other. Do not reset it: Node 24 may then never finish closing the handle, and
+      // spins forever at exit.
       socket.on('error', () => other.destroy());
       socket.on('close', () => {
         listener.sockets.delete(socket);

@@ -45,7 +45,7 @@ export function registerNode(store: Store, address: string): void {
   setNodeReady(store, true);
 }
 
-/** Says whether the node lives, in the words Kubernetes has for it. */
+/** Sets the Ready condition, with Kubernetes' own texts. */
 export function setNodeReady(store: Store, ready: boolean): void {
   const condition = ready
     ? ({ type: 'Ready', status: 'True', reason: 'KubeletReady', message: 'the sandbox runs' } as const)

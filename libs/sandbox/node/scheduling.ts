@@ -3,8 +3,8 @@ import { objectOf, valueAt } from '../api/json.ts';
 import { podSpecOf } from './spec.ts';
 
 /**
- * Why the scheduler would not put the pod on the one node there is, in its words; `undefined` where it would. Affinity,
- * taints and resources are accepted and mean nothing here.
+ * The scheduler's message if the pod does not fit the only node, otherwise `undefined`. Affinity, taints and resources
+ * are accepted and ignored.
  */
 export function unschedulable(pod: KubeObject, node: KubeObject | undefined): string | undefined {
   const cordoned = valueAt(node, 'spec', 'unschedulable') === true;

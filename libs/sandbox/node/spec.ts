@@ -71,7 +71,7 @@ export interface VolumeSpec extends FileSource {
 }
 
 export interface ProbeSpec {
-  /** Instead of the pod's own, where this probe is why its container ends. */
+  /** Overrides the pod's value when this probe stops the container. */
   terminationGracePeriodSeconds?: number;
   exec?: { command?: string[] };
   httpGet?: {

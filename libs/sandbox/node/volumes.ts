@@ -12,7 +12,7 @@ import {
   Waiting,
 } from './spec.ts';
 
-/** Where the folder of a pod's claim is; throws `Waiting` while the claim is not bound. */
+/** A PVC's folder; throws `Waiting` while the PVC is unbound. */
 export type ClaimFolder = (namespace: string, claim: string) => string;
 
 /**
@@ -103,7 +103,7 @@ function writeFiles(folder: string, files: Map<string, VolumeFile>): void {
   }
 }
 
-/** `path` without any way out of the folder it is meant for. */
+/** Confines `path` to its folder. */
 function inside(path: string): string {
   return normalize(`/${path}`).slice(1);
 }

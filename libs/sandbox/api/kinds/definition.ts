@@ -62,7 +62,7 @@ function validate(definition: KubeObject): StatusCause[] {
   return found;
 }
 
-/** A schema that cannot be compiled would leave nothing to judge the resources by. */
+/** Resources could not be validated against a schema that does not compile. */
 function checkSchema(field: string, schema: Schema): StatusCause[] {
   if (schema.type !== 'object')
     return [wrong(`${field}.type`, schema.type ?? '', 'must be object at the root')];

@@ -3,7 +3,7 @@ import type { KindRules } from './rules.ts';
 /** The namespaces that are always there and cannot be deleted. */
 export const permanentNamespaces = ['default', 'kube-system'];
 
-/** A namespace is held by its content: the namespace controller takes this finalizer away. */
+/** The namespace controller removes this finalizer once the namespace is empty. */
 const finalizers = ['kubernetes'];
 
 export const namespaceRules: KindRules = {

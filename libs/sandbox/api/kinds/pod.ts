@@ -136,7 +136,7 @@ function checkMounts(at: string, container: JsonObject, spec: JsonObject): Statu
   });
 }
 
-/** What may change on a pod that exists; `nodeName` only from nothing, as the scheduler's binding does. */
+/** Rejects changes to immutable pod fields. `nodeName` may be set once, as by the scheduler's binding. */
 function checkUnchanged(spec: JsonObject, old: JsonObject): StatusCause[] {
   const fixed = (given: JsonObject): JsonObject => ({
     ...without(given, 'activeDeadlineSeconds', 'tolerations'),

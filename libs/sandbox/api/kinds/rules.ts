@@ -3,7 +3,7 @@ import type { StatusCause } from '../../status.ts';
 
 /** What a built-in kind does with an object before it is stored. All are pure, but `onCreate` may allocate. */
 export interface KindRules {
-  /** Fills in defaults; must give the same for what it has given before. */
+  /** Fills in defaults; must be idempotent. */
   prepare?(object: KubeObject, old: KubeObject | undefined): KubeObject;
   validate?(object: KubeObject, old: KubeObject | undefined): StatusCause[];
   /** What a new object gets beyond defaults, e.g. its first status or an address. */

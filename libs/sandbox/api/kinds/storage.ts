@@ -7,7 +7,7 @@ import type { KindRules } from './rules.ts';
 
 export const claimProtection = 'kubernetes.io/pvc-protection';
 
-/** A claim is protected while a pod uses it, and asks for the same storage for ever (it may only grow). */
+/** A PVC is protected while a pod uses it, and is immutable except that it may grow. */
 export const claimRules: KindRules = {
   prepare: (claim) => ({ ...claim, spec: { volumeMode: 'Filesystem', ...objectOf(claim['spec']) } }),
   validate: validateClaim,
