@@ -99,6 +99,12 @@ function connectAs(endpoint: string, user: string, own: string, connectTimeout: 
   });
 }
 
+/** The driver only half-closes its socket, which then stays open if the server's node has lost power. */
+function closeSocket(client: Connection): void {
+  client.destroy();
+  (client as unknown as { connection: { stream: { destroy(): void } } }).connection.stream.destroy();
+}
+
 function connectServer(endpoint: string, { timeoutMs: timeout }: { timeoutMs: number }): Store {
   let connected: Promise<Connection> | undefined;
   const ask = async (sql: string, values: string[] = []) => {
@@ -126,6 +132,6 @@ function connectServer(endpoint: string, { timeoutMs: timeout }: { timeoutMs: nu
         prefix,
       ]);
     },
-    close: () => void connected?.then((connection) => connection.destroy()).catch(() => undefined),
+    close: () => void connected?.then(closeSocket).catch(() => undefined),
   };
 }
